@@ -126,6 +126,25 @@ def test_the_past_fails_neither_command(podlaw, tmp_path, reason):
     assert (podlaw("evaluate", "-f", file).status, podlaw("audit", "-f", file).status) == (0, 0)
 
 
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize("reason", PAST)
+def test_the_past_passes_with_strict_too(podlaw, tmp_path, command, reason):
+    file = save(tmp_path / "all.yaml", *PAST[reason], stored(pod(name="running")))
+    assert podlaw(command, "--strict", "-f", file).status == 0
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize(
+    ("status", "exit_status"),
+    [({"phase": "Succeeded"}, 0), ({"phase": "Running"}, 1), ({"phase": "Failed", "reason": "Evicted"}, 1)],
+    ids=["finished", "running", "evicted"],
+)
+def test_strict_fails_for_a_finished_pod_only_if_it_died(podlaw, tmp_path, command, status, exit_status):
+    with_warning = stored(pod(container(limits={"memory": "100m"}))) | {"status": status}
+    file = save(tmp_path / "all.yaml", with_warning, stored(pod(name="other")))
+    assert podlaw(command, "--strict", "-f", file).status == exit_status
+
+
 def test_a_harmless_constraint_without_a_namespace_passes(podlaw, tmp_path):
     file = save(tmp_path / "all.yaml", within("", BOUNDS), stored(pod()))
     assert (podlaw("evaluate", "-f", file).status, podlaw("audit", "-f", file).status) == (0, 0)
@@ -255,6 +274,14 @@ def test_a_pod_that_exists_is_tried_under_the_other_constraints_of_a_repository(
 def test_a_misspelt_limit_range_beside_an_export(podlaw, tmp_path, field, status):
     file = save(tmp_path / "all.yaml", limit_range(**{field: {"memory": "16Gi"}}), stored(pod(LARGE)))
     assert podlaw("audit", "-f", file).status == podlaw("evaluate", "-f", file).status == status
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize("workload", [stored(pod()), stored(deployment()), deployment()], ids=["Pod", "export", "new"])
+@pytest.mark.parametrize(("namespace", "status"), [("shop", 1), ("empty", 0)])
+def test_a_misspelt_limit_range_fails_only_beside_a_workload(podlaw, tmp_path, command, workload, namespace, status):  # noqa: PLR0913, PLR0917
+    misspelt = within(namespace, limit_range(maximum={"memory": "16Gi"}))
+    assert podlaw(command, "-f", save(tmp_path / "all.yaml", misspelt, workload)).status == status
 
 
 def test_replicas_that_no_rule_can_tell_apart_share_their_calls(podlaw, tmp_path, monkeypatch):

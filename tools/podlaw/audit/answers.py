@@ -1,44 +1,45 @@
-"""Answers about the objects that an audit reads one by one: the Pods that exist, and logged calls."""
+"""Answers about the objects that an audit reads outside their namespace: the Pods that exist, and logged calls."""
 
 import hashlib
 import json
-from collections import Counter
-from collections.abc import Callable, Iterator
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import cache
-from typing import TYPE_CHECKING, Any, Final, NamedTuple
+from functools import cache, cached_property
+from typing import TYPE_CHECKING, Any, Final
 
-from podlaw.audit.answer_rows import Label, change_between, count_rows, find_error, needs_trace
+from podlaw.audit.answer_rows import Label, count_rows, find_error, needs_trace
 from podlaw.audit.decoding import TOO_DEEP
 from podlaw.audit.objects import Found
+from podlaw.audit.question import Side
 from podlaw.audit.rows import RUNNING, RowKind, Tally
 from podlaw.audit.sides import OBJECT_ERRORS, Sides, with_proposed_ranges
-from podlaw.engine import Policy, Request, RequestError
+from podlaw.engine import Request, RequestError
 from podlaw.engine.cache_key.relevance import encode_key
 from podlaw.evaluation.doubts.injected_sidecars import find_injector_signs
 from podlaw.evaluation.doubts.unknown_requests import UNKNOWN_OVERHEAD
 from podlaw.manifests.json_path import at
 from podlaw.manifests.objects.stored_pods import without_class_values
+from podlaw.manifests.problems.missing_constraints import EVERYWHERE, may_be_same
 from podlaw.manifests.problems.misspellings import UNKNOWN_FIELD
+from podlaw.manifests.problems.notices import UNAPPLIED_CONSTRAINTS
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject
-from podlaw.messages.requests.cluster_versions import ClusterVersions
 from podlaw.messages.requests.snake_case import snake_case_field
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Ask
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.changes import Change
 from podlaw.workloads.failures import mark_failures
 from podlaw.workloads.ignoring import drop_ignored
 from podlaw.workloads.namespace_request import AMOUNTS, read_quota_usage
 from podlaw.workloads.old_defaults import keep_defaults, without_defaults
-from podlaw.workloads.single_objects import answers_for_versions
+from podlaw.workloads.single_objects import single_answers
 from podlaw.workloads.tool_comparison import ToolComparison
-from podlaw.workloads.unit_versions import versions_of_units
 
 if TYPE_CHECKING:
     from podlaw.audit.logged_calls import LoggedCalls
 
 _MAX_CACHED: Final = 100_000
-_POD: Final = "pod"
 _COUNTED: Final = ("qosClass", "podRequests", AMOUNTS)
 """The conclusions that the rows about one side need."""
 
@@ -53,97 +54,149 @@ class Result:
     """What a Pod under quotas takes of them on each side, as JSON."""
 
 
-class _Setup(NamedTuple):
-    """What one side evaluates all objects of a namespace with."""
-
-    policy: Policy
-    ask: Ask
-    options: pb.EvaluateRequest
-    namespace: Documents
-    versions: list[ClusterVersions]
-    has_empty_amounts: bool
-    """Whether a constraint has an amount without a value. A stored Pod has none."""
-
-
 class Answers:
     """Evaluates objects on all sides. Most Pods of a fleet are replicas, so each distinct one is evaluated once."""
 
     def __init__(self, sides: Sides) -> None:
         self.sides = sides
-        self._cache: dict[bytes, Result] = {}
+        self._keys: dict[bytes, bytes] = {}
+        """The key of the result of each object, by the digest of that object."""
+        self._results: dict[bytes, Result] = {}
         self._workloads: set[str] = set()
         self._find_namespace = cache(self._build_namespace)
-        self._find_setups = cache(self._build_setups)
-        self._logged_calls: LoggedCalls | None = None
 
-    def about(self, found: Found, cluster: str) -> Result:
-        """Return what the sides say about an object."""
+    def about(self, objects: Sequence[Found]) -> list[Result]:
+        """Return what the sides say about each object. Taking each step for many at once is faster."""
+        if len(self._keys) >= _MAX_CACHED:
+            self._keys, self._results, self._workloads = {}, {}, set()
         try:
-            return self._recall((cluster, *found), self._count_unless_alike, found, cluster)
-        except RecursionError:
-            return Result(Counter(), TOO_DEEP)
-        except OBJECT_ERRORS as error:
-            return Result(Counter(), str(error))
+            keys = list(map(self._find_key, objects))
+            groups: dict[tuple[str, str, bool], dict[bytes, Found]] = defaultdict(dict)
+            for key, found in zip(keys, objects, strict=True):
+                if key not in self._results:
+                    groups[found.cluster, found.namespace, found.is_logged].setdefault(key, found)
+            for group in groups.values():
+                self._results.update(zip(group, self._count(list(group.values())), strict=True))
+        except (RecursionError, *OBJECT_ERRORS) as error:
+            if len(objects) > 1:  # find out which of them has the error
+                return [result for found in objects for result in self.about([found])]
+            return [Result(Counter(), TOO_DEEP if isinstance(error, RecursionError) else str(error))]
+        return [self._results[key] for key in keys]
 
-    def _recall(self, identity: Any, count: Callable[[Found, str], Result], found: Found, cluster: str) -> Result:
-        key = hashlib.sha256(encode_key(identity)).digest()
-        if key in self._cache:
-            return self._cache[key]
-        if len(self._cache) >= _MAX_CACHED:
-            self._cache.clear()
-            self._workloads.clear()
-        result = self._cache[key] = count(found, cluster)
-        return result
+    def _find_key(self, found: Found) -> bytes:
+        """Return a key that the Pods of a workload share if they differ only in what is not read, such as an IP."""
+        digest = _digest(found)
+        if digest not in self._keys:
+            # Many workloads have only one distinct Pod, unless a network plugin annotates each.
+            has_replicas = found.workload in self._workloads or at(found.value, ("metadata", "annotations"))
+            self._workloads.add(found.workload)
+            may_share = has_replicas and found.kind == POD and not found.is_logged
+            self._keys[digest] = self._digest_read_parts(found) if may_share else digest
+        return self._keys[digest]
 
-    def _count_unless_alike(self, found: Found, cluster: str) -> Result:
-        """Share a result among the Pods of a workload that differ only in what is not read, such as an IP address."""
-        # Many workloads have only one distinct Pod, unless a network plugin annotates each.
-        may_share = found.workload in self._workloads or at(found.value, ("metadata", "annotations"))
-        self._workloads.add(found.workload)
-        if not may_share or found.is_logged or found.kind != POD:
-            return self._count(found, cluster)
-        subject = Subject(POD, found.value, "", found.namespace)
-        reads = [
-            _find_read_parts(subject, setup.namespace, setup.policy, setup.options.kubernetes)
-            for setup in self._find_setups(cluster, found.namespace, with_trace=False)
-        ]
-        return self._recall((cluster, found.workload, found.may_be_resized, reads), self._count, found, cluster)
+    def _digest_read_parts(self, pod: Found) -> bytes:
+        """Return the digest of what the answers about a Pod depend on."""
+        parts: list[Any] = [pod.cluster, pod.workload, pod.may_be_resized]
+        # The other inputs follow from the Pod. None stands for each, so that the rules which need them count.
+        others = self._find_namespace(pod.cluster, pod.namespace).state.inputs_for(pod.subject)
+        inputs = dict.fromkeys((*others, "time")) | {"pod": pod.value}
+        for side in self.sides.question.sides:
+            policy, kubernetes = self.sides.policy(side), self.sides.version(side, pod.cluster)
+            try:
+                relevant = policy.relevant(Request(inputs, kubernetes))
+            except RequestError:  # the answer about the Pod reports it
+                return _digest(pod)
+            alone = Request({"pod": pod.value}, kubernetes)
+            unread = snake_case_field(alone.inputs, policy, is_on_node=False)
+            parts += relevant.key, relevant.name, unread, find_injector_signs(alone, policy)
+        return _digest(parts)
 
-    def _count(self, found: Found, cluster: str) -> Result:
-        answers = self._ask_sides(found, cluster)
-        if found.may_be_resized and answers[0].refused and answers[0].limit_ranges:
-            # A resized request can exceed today's default limit, but a new Pod does not have it.
-            policy = self.sides.policy(self.sides.question.sides[0])
-            resized = found._replace(value=keep_defaults(found.value, policy))
-            with_own_amounts = self._ask_sides(resized, cluster)
-            if not with_own_amounts[0].refused:
-                found, answers = resized, with_own_amounts
+    def _count(self, objects: Sequence[Found]) -> Iterator[Result]:
+        """Yield the result of each object. All are from one namespace, and all or none are logged."""
+        for stored, first_change in zip(objects, self._ask_sides(objects), strict=True):
+            found, change = self._undo_resize(stored, first_change)
+            if error := find_error(change, self.sides):
+                yield Result(Counter(), error)
+                continue
+            if needs_trace(change, self.sides):
+                (change,) = self._ask_sides([found], with_trace=True)
 
-        change = change_between(answers)
-        if error := find_error(change, self.sides):
-            return Result(Counter(), error)
-        if needs_trace(change, self.sides):
-            change = change_between(self._ask_sides(found, cluster, with_trace=True))
-        label = Label(RUNNING, found.workload, found.namespace, cluster)
-        rows = count_rows(label, change, self.sides)
-        if not found.is_logged and not change.new.reason:
-            rows[RowKind.IN_NAMESPACE, cluster, found.namespace, RUNNING] = 1
-        if found.is_logged or found.kind != POD or not change.new.quotas:
-            return Result(rows)
-        usages = (read_quota_usage(answer.verdict or pb.Verdict()) for answer in answers)
-        return Result(rows, quota_usage=tuple(map(json.dumps, usages)))
+            rows = count_rows(Label(RUNNING, found.workload, found.namespace, found.cluster), change, self.sides)
+            if not found.is_logged and not change.new.reason:
+                rows[RowKind.IN_NAMESPACE, found.cluster, found.namespace, RUNNING] = 1
+            takes_quota = found.kind == POD and change.new.quotas and not found.is_logged
+            answers = self.sides.answers_in(change) if takes_quota else []
+            usages = (read_quota_usage(answer.verdict or pb.Verdict()) for answer in answers)
+            yield Result(rows, quota_usage=tuple(map(json.dumps, usages)))
 
-    def _ask_sides(self, found: Found, cluster: str, *, with_trace: bool = False) -> list[Answer]:
-        if not found.is_logged:
-            setups = self._find_setups(cluster, found.namespace, with_trace=with_trace)
-            return [_ask(setup, found) for setup in setups]
+    def _undo_resize(self, pod: Found, change: Change) -> tuple[Found, Change]:
+        """Keep the old defaults of a resized Pod that needs them: a new Pod does not have the resized request."""
+        now = self.sides.answers_in(change)[0]
+        if not (pod.may_be_resized and now.refused and now.limit_ranges):
+            return pod, change
+        resized = pod._replace(value=keep_defaults(pod.value, self.sides.policy(self.sides.question.sides[0])))
+        (with_defaults,) = self._ask_sides([resized])
+        return (pod, change) if self.sides.answers_in(with_defaults)[0].refused else (resized, with_defaults)
 
-        if self._logged_calls is None:
-            from podlaw.audit.logged_calls import LoggedCalls  # it imports the compiler, which other audits do without
+    def _ask_sides(self, objects: Sequence[Found], *, with_trace: bool = False) -> list[Change]:
+        cluster, name = objects[0].cluster, objects[0].namespace
+        namespace, sides = self._find_namespace(cluster, name), self.sides.question.sides
+        if objects[0].is_logged:
+            by_object = [self._logged_calls.ask_sides(found, namespace, with_trace=with_trace) for found in objects]
+            by_side = list(map(list, zip(*by_object, strict=True)))
+        else:
+            by_side = [self._ask_about_replacements(side, objects, with_trace=with_trace) for side in sides]
 
-            self._logged_calls = LoggedCalls(self.sides)
-        namespace = self._find_namespace(cluster, found.namespace)
-        return self._logged_calls.ask_sides(found, namespace, cluster, with_trace=with_trace)
+        marked = []
+        for side, answers in zip(sides, by_side, strict=True):
+            doubted = [self._name_doubt(answer, cluster) for answer in answers]
+            marked.append(mark_failures(doubted, namespace, self.sides.policy(side).has_rejecting_house_rules))
+        return list(map(Change if self.sides.is_comparison else Change.first, *marked, strict=True))
+
+    def _ask_about_replacements(self, side: Side, objects: Sequence[Found], *, with_trace: bool) -> list[Answer]:
+        """Return the answers about what replaces existing objects: it lacks what admission once added."""
+        cluster, name = objects[0].cluster, objects[0].namespace
+        policy, options = self.sides.policy(side), self.sides.options(side, cluster, with_trace=with_trace)
+        if not self.sides.is_comparison:
+            options.facets.extend(facet for facet in _COUNTED if facet in policy.conclusions)
+        namespace = self._find_namespace(cluster, name)
+        state = with_proposed_ranges(namespace.state, side, [name])
+
+        subjects = []
+        for number, found in enumerate(objects):
+            value = found.value
+            if found.kind == POD:
+                value = without_class_values(value, state.inputs_for(found.subject)) if state.surroundings else value
+                value = without_defaults(value, policy, options.kubernetes)
+            subjects.append(Subject(found.kind, value, str(number), name))  # only its place tells it from a replica
+
+        def evaluate(sent: Documents) -> Iterator[Answer]:
+            return single_answers(sent, options, self.sides.client(side).ask)
+
+        documents, constraints = namespace.with_state(state, subjects), namespace.with_state(state, [])
+        if ToolComparison(constraints).applied is constraints:  # only they can have empty amounts, as no stored Pod has
+            answers = list(evaluate(documents))
+        else:
+            tools = ToolComparison(documents)
+            answers = list(tools.compare(evaluate(tools.applied), evaluate))
+        for answer in answers:
+            if answer.verdict is not None:
+                drop_ignored(answer.verdict, {UNKNOWN_FIELD})  # an existing Pod can come from a later Kubernetes
+        return answers
+
+    def _name_doubt(self, answer: Answer, cluster: str) -> Answer:
+        """Name the doubt about an object that a misspelt constraint may reach, as a trial does for a manifest."""
+        for missing in self.sides.question.unapplied.get(cluster, ()):
+            may_reach = missing.namespace == EVERYWHERE or may_be_same(missing.namespace, answer.subject.namespace)
+            if may_reach and answer.why_not_checked:
+                return replace(answer, why_not_checked=missing.reason, doubt=UNAPPLIED_CONSTRAINTS)
+        return answer
+
+    @cached_property
+    def _logged_calls(self) -> LoggedCalls:
+        from podlaw.audit.logged_calls import LoggedCalls  # it imports the compiler, which other audits do without
+
+        return LoggedCalls(self.sides)
 
     def _build_namespace(self, cluster: str, name: str) -> Documents:
         namespace = Documents()
@@ -153,48 +206,6 @@ class Answers:
         namespace.ignored = {**namespace.ignored, UNKNOWN_OVERHEAD: ""}  # only naming the facet causes this warning
         return namespace
 
-    def _build_setups(self, cluster: str, name: str, *, with_trace: bool) -> list[_Setup]:
-        stored, sides = self._find_namespace(cluster, name), self.sides.question.sides
-        setups = []
-        for side in sides:
-            policy, options = self.sides.policy(side), self.sides.options(side, cluster, with_trace=with_trace)
-            if len(sides) == 1:
-                options.facets.extend(facet for facet in _COUNTED if facet in policy.conclusions)
-            namespace = stored.with_state(with_proposed_ranges(stored.state, side, [name]), [])
-            versions = versions_of_units(namespace, options, None)
-            has_empty_amounts = ToolComparison(namespace).applied is not namespace
-            setups.append(_Setup(policy, self.sides.client(side).ask, options, namespace, versions, has_empty_amounts))
-        return setups
 
-
-def _ask(setup: _Setup, found: Found) -> Answer:
-    """Return the answer about what replaces an existing object: it lacks what admission once added."""
-    state = setup.namespace.state
-    subject = Subject(found.kind, found.value, "", found.namespace)
-    if found.kind == POD:
-        pod = without_class_values(found.value, state.inputs_for(subject)) if state.surroundings else found.value
-        subject = Subject(POD, without_defaults(pod, setup.policy, setup.options.kubernetes), "", found.namespace)
-    documents = setup.namespace.with_state(state, [subject])
-
-    def evaluate(sent: Documents) -> Iterator[Answer]:
-        return answers_for_versions(sent, setup.versions, setup.options, setup.ask)
-
-    tools = ToolComparison(documents) if setup.has_empty_amounts else None
-    answers = tools.compare(evaluate(tools.applied), evaluate) if tools else evaluate(documents)
-    (answer,) = mark_failures(list(answers), documents, setup.policy.has_rejecting_house_rules)
-    if answer.verdict is not None:
-        drop_ignored(answer.verdict, {UNKNOWN_FIELD})  # an existing Pod can come from a later Kubernetes
-    return answer
-
-
-def _find_read_parts(pod: Subject, namespace: Documents, policy: Policy, kubernetes: str) -> Any:
-    """Return what the answer about a Pod depends on, apart from its namespace. It can be encoded as a key."""
-    # The other inputs follow from the Pod. None stands for each, so that the rules which need them count.
-    inputs = dict.fromkeys((*namespace.state.inputs_for(pod), "time")) | {_POD: pod.value}
-    request = Request({_POD: pod.value}, kubernetes)
-    try:
-        relevant = policy.relevant(Request(inputs, kubernetes))
-    except RequestError:  # the answer about the Pod reports it
-        return pod.value
-    unread = snake_case_field(request.inputs, policy, is_on_node=False)
-    return relevant.key, relevant.name, unread, find_injector_signs(request, policy)
+def _digest(value: Any) -> bytes:
+    return hashlib.sha256(encode_key(value)).digest()

@@ -2,11 +2,11 @@
 
 import json
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from typing import Any, Final
 
-from podlaw.audit.files import MAX_RECORD, Part, Record
+from podlaw.audit.files import MAX_RECORD, Part, Record, records
 from podlaw.engine.syntax.yaml_reader import Limits
 from podlaw.manifests.decoding.decoder import (
     Document,
@@ -22,7 +22,7 @@ from podlaw.manifests.json_path import text_at
 from podlaw.manifests.units.subjects import RANDOM
 
 _DECODER_LIMITS: Final = Limits(size=MAX_RECORD, nodes=4_000_000)
-JSON: Final = json.JSONDecoder(parse_float=number, parse_constant=constant)
+_JSON: Final = json.JSONDecoder(parse_float=number, parse_constant=constant)
 """Decodes what a program wrote. It does not look for keys that are there twice: that would take half as long again."""
 _GENERATED_TOKEN: Final = re.compile(rb"kube-api-access-[bcdfghjklmnpqrstvwxz2456789]{5}(?![\w.-])")
 """A name that Kubernetes made up, from these characters; the Pod that replaces a stored one gets another."""
@@ -71,7 +71,7 @@ def _decode_json(data: bytes, part: Part, duplicates: list[DuplicateKey] | None)
     """
     try:
         text = data.decode("utf-8-sig", "replace").strip()
-        value, end = JSON.raw_decode(text)
+        value, end = _JSON.raw_decode(text)
     except ValueError as error:
         raise ManifestError(f"is not JSON: {error}") from None
     except RecursionError:
@@ -99,11 +99,12 @@ def _is_written_by_program(text: str) -> bool:
     return '"uid"' in text or '"expect"' in text
 
 
-def objects_in(record: Record, part: Part) -> Iterator[tuple[Any, str]]:
-    """Yield the objects of a record with their kinds. Stop silently at an error, which ``counting`` reports."""
-    with suppress(ManifestError):
-        for document in decoded(record, part):
-            yield from items(document)
+def objects_in(part: Part, is_wanted: Callable[[bytes], bool] = bool) -> Iterator[tuple[Any, str, int]]:
+    """Yield each object in the wanted records, with its kind and its record's line. ``counting`` reports errors."""
+    for record in records(part, is_wanted):
+        with suppress(ManifestError):
+            for document in decoded(record, part):
+                yield from ((value, kind, record.line) for value, kind in items(document))
 
 
 def items(value: Any, kind: str = "") -> Iterator[tuple[Any, str]]:

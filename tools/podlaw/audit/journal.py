@@ -1,6 +1,4 @@
-"""Saves the progress of an audit, so that an interrupted one can resume.
-
-It has the tally of each finished part of the files.
+"""Saves the tally of each finished part of the files, so that an interrupted audit can resume.
 
 On the same day in UTC, the same command continues from ``~/.cache/podlaw/audits``. An audit of standard input, or of a
 repository with charts or overlays, starts over.
@@ -14,7 +12,6 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from importlib import import_module
-from io import FileIO
 from pathlib import Path
 from typing import Final
 
@@ -30,80 +27,46 @@ _MAX_JOURNALS: Final = 32
 
 
 class Journal:
-    """The tallies of the parts that are done: a line of JSON for each, after one with the time of the audit."""
+    """A line of JSON for each part that is done. Two equal audits can append to it at once, because they agree."""
 
-    def __init__(self, file: Path, time: str) -> None:
-        """Open and lock a journal. One that exists keeps its time, and a new one gets ``time``.
+    def __init__(self, question: Question, parts: Sequence[Part], temporary: Path) -> None:
+        """Find the file. There is none without a folder of the user, or for input in the folder ``temporary``."""
+        self._parts = parts
+        self._file = None
+        folder = user_folder()
+        files = {part.file: Path(part.file).resolve() for part in parts}.values()
+        if folder and not any(file.is_relative_to(temporary.resolve()) for file in files):
+            self._file = folder / "audits" / f"{_fingerprint(question, parts, files)}{_SUFFIX}"
 
-        :raises OSError: if the file cannot be written, or another audit writes it.
-        """
-        from fcntl import LOCK_EX, LOCK_NB, lockf  # not on Windows, where users have no folder for journals
-
-        self.time = time
-        self.tallies: dict[tuple[str, int], Tally] = {}
-        """The known tallies, by the file and the beginning of their parts."""
-        self._path = file
-
-        file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-        flags = os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW
-        self._stream = FileIO(os.open(file, flags, 0o600), "r+")
-        lockf(self._stream, LOCK_EX | LOCK_NB)
-
-        end = self._read()
-        self._stream.seek(end)
-        self._stream.truncate()
-        if not end:
-            self._write(time)
-
-    def _read(self) -> int:
-        """Read all lines up to the first that is incomplete or damaged, and return where that begins."""
-        end = 0
-        for line in self._stream.readall().splitlines(keepends=True):
-            if not line.endswith(b"\n"):
-                break
-            try:
-                entry = json.loads(line)
-                if end:
-                    file, begin, rows = entry
-                    self.tallies[file, begin] = Counter({tuple(row): count for row, count in rows})
-                else:  # the first line
-                    self.time = str(entry)
-            except TypeError, ValueError:
-                break
-            end += len(line)
-        return end
+    def read(self) -> dict[Part, Tally]:
+        """Return the tallies that are known. A line that is incomplete or damaged does not count."""
+        lines = []
+        with suppress(OSError):
+            lines = self._file.read_bytes().splitlines() if self._file else []
+        tallies = {}
+        for line in lines:
+            with suppress(LookupError, TypeError, ValueError):
+                number, rows = json.loads(line)
+                tallies[self._parts[number]] = Counter({tuple(row): count for row, count in rows})
+        return tallies
 
     def add(self, part: Part, tally: Tally) -> None:
         """Add the tally of a part."""
-        self._write([part.file, part.begin, list(tally.items())])
-
-    def _write(self, entry: object) -> None:
+        if self._file is None:
+            return
+        entry = json.dumps([self._parts.index(part), list(tally.items())])
         with suppress(OSError):  # a full disk must not stop the audit
-            self._stream.write(json.dumps(entry).encode() + b"\n")
+            self._file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+            descriptor = os.open(self._file, os.O_WRONLY | os.O_APPEND | os.O_CREAT | os.O_NOFOLLOW, 0o600)
+            with os.fdopen(descriptor, "w") as stream:
+                stream.write(f"\n{entry}\n")  # the line before may have been cut off
+            remove_oldest(self._file.parent, _SUFFIX, _MAX_JOURNALS)
 
-    def close(self, *, is_complete: bool) -> None:
-        """Close the file; after a complete audit it is not needed any more."""
-        self._stream.close()
-        if is_complete:
-            self._path.unlink(missing_ok=True)
-
-
-def journal_of(question: Question, parts: Sequence[Part], temporary: Path) -> Journal | None:
-    """Return the journal of an audit: that of one with the same question and the same files, if there is one.
-
-    None is kept if the user has no folder for it, or for files in the folder ``temporary``, which end with the audit.
-    """
-    folder = user_folder()
-    files = {part.file: Path(part.file).resolve() for part in parts}
-    if folder is None or any(file.is_relative_to(temporary.resolve()) for file in files.values()):
-        return None
-
-    name = _fingerprint(question, parts, files.values())
-    with suppress(OSError):
-        journal = Journal(folder / "audits" / f"{name}{_SUFFIX}", question.time)
-        remove_oldest(folder / "audits", _SUFFIX, _MAX_JOURNALS)
-        return journal
-    return None
+    def remove(self) -> None:
+        """Remove the file, which a complete audit does not need any more."""
+        if self._file:
+            with suppress(OSError):
+                self._file.unlink()
 
 
 def _fingerprint(question: Question, parts: Sequence[Part], files: Iterable[Path]) -> str:

@@ -23,12 +23,10 @@ from podlaw.evaluation.doubts.possible_rejections import drop_doubts
 from podlaw.evaluation.doubts.withdrawal import withdraw_rejection
 from podlaw.manifests.json_path import items_at, text_at
 from podlaw.manifests.units.contents import Documents
-from podlaw.manifests.units.subjects import Subject
 from podlaw.messages.responses.field_reads import field_reads_by_rule
 from podlaw.messages.responses.outcome import rejections_among, why_not_checked
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
-from podlaw.workloads.failures import mark_failures
 from podlaw.workloads.ignoring import drop_ignored
 from podlaw.workloads.old_defaults import without_defaults
 from podlaw.workloads.versions import read_verdict
@@ -48,16 +46,16 @@ class LoggedCalls:
         self._sides = sides
         self._compare_logs_with = cache(_Reads)
 
-    def ask_sides(self, found: Found, namespace: Documents, cluster: str, *, with_trace: bool) -> list[Answer]:
+    def ask_sides(self, found: Found, namespace: Documents, *, with_trace: bool) -> list[Answer]:
         """Return the answer of each side. ``namespace`` has the constraints for a call that was logged without any."""
-        subject = Subject(found.kind, found.value, "", found.namespace)
+        subject = found.subject
         inputs = namespace.state.inputs_for(subject) | dict(found.beside)
         missing = "" if "limitRanges" in found.beside else namespace.state.why_not_checked(subject)
 
         answers = []
         doubt = ""
         for side in self._sides.question.sides:
-            policy, options = self._sides.policy(side), self._sides.options(side, cluster, with_trace=with_trace)
+            policy, options = self._sides.policy(side), self._sides.options(side, found.cluster, with_trace=with_trace)
             reads = self._compare_logs_with(policy, minor_of(policy.outline, options.kubernetes))
             blind = reads.find_blind_rules(found, inputs)
             sent = _with_proposed_ranges(inputs, side.ranges_in(found.namespace))
@@ -73,8 +71,7 @@ class LoggedCalls:
                 reads.keep_certain(response, blind, inputs)
                 doubt = doubt or blind.reason
             verdict = drop_ignored(response.verdict, namespace.ignored)
-            answer = Answer(subject, [], verdict, why_not_checked=response.reason or missing)
-            answers += mark_failures([answer], namespace, policy.has_rejecting_house_rules)
+            answers.append(Answer(subject, [], verdict, why_not_checked=response.reason or missing))
         return _keep_new_rejection(answers, doubt) if doubt and len(answers) > 1 else answers
 
 

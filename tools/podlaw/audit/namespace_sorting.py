@@ -1,98 +1,115 @@
 """Sorts the objects of an audit into one temporary file for each namespace.
 
-The objects of a namespace can be anywhere in the input, which may not fit into memory.
+The objects of a namespace can be anywhere in the input, which may not fit into memory. Most are running Pods, and
+decoding them takes long. So a first pass skips these, and a second adds only those that are evidence for something.
 """
 
+import re
 from collections import Counter
-from collections.abc import Collection, Container, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Container, Iterator, Sequence
+from itertools import accumulate
 from pathlib import Path
-from typing import NamedTuple
+from typing import Final
+
+import re2
 
 from podlaw.audit.decoding import TOO_DEEP, objects_in
-from podlaw.audit.files import Part, records
-from podlaw.audit.namespace_files import Entry, ObjectWriter, file_of, looks_like_owned_pod
+from podlaw.audit.files import Part
+from podlaw.audit.namespace_files import Entry, ObjectWriter
 from podlaw.audit.objects import is_logged_call, namespace_of
 from podlaw.audit.question import NamespaceKey
-from podlaw.audit.rows import RowKind, Tally
+from podlaw.audit.rows import RowKind, Tally, TroubledWorkload
 from podlaw.audit.secret_data import without_data
 from podlaw.manifests.json_path import at
-from podlaw.manifests.objects.stored_pods import is_exported_pod, is_stored
+from podlaw.manifests.objects.names import workload_name
+from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.units.subjects import LIMITING, POD, QUOTA
 from podlaw.workloads.owned_pods import find_count_path
 from podlaw.workloads.saved_failures import is_rejection_event
 
+TROUBLED: Final = "troubled"
+"""After the key of a namespace, it names the file with the running Pods of its troubled workloads."""
 
-class SortedObjects(NamedTuple):
-    """The result of sorting."""
-
-    files: dict[NamespaceKey, Path]
-    """The file of each namespace that is yet to be evaluated."""
-    errors: Tally
+_POD: Final = re2.compile(rb"kind[\"']?\s*:\s*[\"']?Pod[\"',\s]")
+_PHASE: Final = re.compile(rb"phase[\"']?\s*:\s*[\"']?(?:Pending|Running|Succeeded|Failed)")
+_LIST: Final = re2.compile(rb"kind[\"']?\s*:\s*[\"']?\w*List\b")
+_PREFIX: Final = re2.compile(rb"generateName[\"']?\s*:\s*[\"']?([\w.-]+)")
 
 
-def sort_objects(
-    parts: Sequence[Part], folder: Path, unit_files: Container[str], with_pods: Iterable[NamespaceKey]
-) -> SortedObjects:
-    """Write the objects of each namespace to a file in ``folder``, in the order of the input.
+class SortedObjects:
+    """The objects in ``unit_files`` are evaluated with their repository, and are here only as evidence."""
 
-    The objects in ``unit_files`` are evaluated with their repository, and serve here only as evidence of past failures.
-    The namespaces ``with_pods`` are evaluated even if they have no other object.
-    """
-    result = SortedObjects({}, Counter())
-    writer = ObjectWriter()
+    def __init__(self, folder: Path, unit_files: Container[str]) -> None:
+        self.files = ObjectWriter(folder)
+        self.namespaces: dict[NamespaceKey, None] = {}
+        """Those that have objects to evaluate, in the order of the input."""
+        self.errors: Tally = Counter()
+        self._unit_files = unit_files
 
-    def write(part: Part, entry: Entry) -> None:
-        namespace = part.cluster, namespace_of(entry.value)
-        try:
-            writer.append(file_of(namespace, folder), entry)
-        except RecursionError:
-            result.errors[RowKind.ERROR, f"{entry.file}:{entry.line}", "", TOO_DEEP] += 1
-        if part.file not in unit_files:
-            result.files[namespace] = file_of(namespace, folder)
+    def sort(self, parts: Sequence[Part], troubled: Collection[TroubledWorkload]) -> None:
+        """Write the objects of each namespace in the order of the input, and the Pods of some workloads apart."""
+        lacking_pods = self._add_manifests(parts)
+        workloads = {(workload.cluster, workload.namespace, workload.name) for workload in troubled}
+        names = {name.encode(errors="replace") for item in troubled for name in (item.name, item.generate_name)}
+        if lacking_pods or troubled:
+            for key, entry in _read_entries(parts, lambda text: bool(lacking_pods) or not _is_other_pod(text, names)):
+                if entry.is_running_pod and key in lacking_pods:
+                    self._add(key, entry)
+                elif entry.is_running_pod and (*key, workload_name(entry.value, POD).name) in workloads:
+                    self._write((*key, TROUBLED), entry)
+        self.files.flush()
 
-    with_events, with_usage, with_manifests = set(), set(), set()
-    for part in parts:
-        for entry in _read_entries(part, with_running=False):
-            write(part, entry)
-            namespace = part.cluster, namespace_of(entry.value)
+    def _add_manifests(self, parts: Sequence[Part]) -> set[NamespaceKey]:
+        """Add all but the running Pods. Return the namespaces that need those too."""
+        with_events, with_usage, with_manifests = set(), set(), set()
+        for key, entry in _read_entries(parts, lambda text: not _looks_like_owned_pod(text)):
+            if entry.is_running_pod:
+                continue
+            self._add(key, entry)
             if is_rejection_event(entry.value, entry.kind):
-                with_events.add(namespace)
+                with_events.add(key)
             if entry.kind == QUOTA and at(entry.value, ("status", "used")):
-                with_usage.add(namespace)
+                with_usage.add(key)
             may_be_new = not is_stored(entry.value) or find_count_path(entry.kind, entry.value)
             if entry.kind not in LIMITING and may_be_new:
-                with_manifests.add(namespace)
+                with_manifests.add(key)
+        # Only the running Pods show whether such an event is out of date, and whether that usage is the manifests' own.
+        return with_events | (with_usage & with_manifests)
 
-    # Only the running Pods show whether such an event is out of date, and whether that usage is the manifests' own.
-    lacking_pods = with_events | (with_usage & with_manifests)
-    for part, entry in _read_running_pods(parts, lacking_pods):
-        write(part, entry)
+    def _add(self, key: NamespaceKey, entry: Entry) -> None:
+        self._write(key, entry)
+        if entry.file not in self._unit_files:
+            self.namespaces[key] = None
 
-    writer.flush()
-    result.files.update((key, file_of(key, folder)) for key in with_pods if not file_of(key, folder).exists())
-    return result
+    def _write(self, key: tuple[str, ...], entry: Entry) -> None:
+        try:
+            self.files.append(key, entry)
+        except RecursionError:
+            self.errors[RowKind.ERROR, f"{entry.file}:{entry.line}", "", TOO_DEEP] += 1
 
 
-def _read_running_pods(parts: Sequence[Part], namespaces: Collection[NamespaceKey]) -> Iterator[tuple[Part, Entry]]:
-    if not namespaces:
-        return
+def _read_entries(parts: Sequence[Part], is_wanted: Callable[[bytes], bool]) -> Iterator[tuple[NamespaceKey, Entry]]:
+    """Yield the objects in the records whose text is wanted, each with its namespace."""
     for part in parts:
-        for entry in _read_entries(part, with_running=True):
-            if is_running_pod(entry) and (part.cluster, namespace_of(entry.value)) in namespaces:
-                yield part, entry
-
-
-def _read_entries(part: Part, *, with_running: bool) -> Iterator[Entry]:
-    """Yield the objects in a part of a file; running Pods only on request, since the usage of a quota includes them."""
-    # Most records are such Pods, and decoding takes far longer than this test.
-    for record in records(part, lambda text: with_running or not looks_like_owned_pod(text)):
-        for value, kind in objects_in(record, part):
+        for value, kind, line in objects_in(part, is_wanted):
             if isinstance(value, dict) and not is_logged_call(value):
-                entry = Entry(without_data(value, kind), kind, part.file, record.line)
-                if with_running or not is_running_pod(entry):
-                    yield entry
+                yield (part.cluster, namespace_of(value)), Entry(without_data(value, kind), kind, part.file, line)
 
 
-def is_running_pod(entry: Entry) -> bool:
-    """Whether an object is a Pod that was exported from a cluster."""
-    return entry.kind == POD and is_exported_pod(entry.value)
+def _looks_like_owned_pod(text: bytes) -> bool:
+    """Whether a record is one existing Pod of a workload, as most are."""
+    phase = text.rfind(b"phase")  # the status comes last, and this is far quicker than a search
+    has_phase = phase >= 0 and _PHASE.match(text, phase)
+    return b"ownerReferences" in text and bool(has_phase and _POD.search(text)) and not _LIST.search(text)
+
+
+def _is_other_pod(text: bytes, names: Container[bytes]) -> bool:
+    """Whether a text is a Pod of none of the named workloads.
+
+    A Pod with ``generateName: web-7d9-`` can belong to ``web``, ``web-7d9`` or ``web-7d9-``.
+    """
+    prefix = _PREFIX.search(text) if _looks_like_owned_pod(text) else None
+    if prefix is None:
+        return False
+    beginnings = accumulate(prefix[1].split(b"-"), lambda start, word: start + b"-" + word)
+    return not any(beginning in names for beginning in beginnings)

@@ -11,22 +11,15 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final, NamedTuple
 
 from podlaw.conformance.case_files.mask_repairs import with_quota_namespaces
-from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.objects.names import workload_title
 from podlaw.manifests.objects.pod_groups import has_ended
-from podlaw.manifests.objects.stored_pods import (
-    as_replaced,
-    is_existing_pod,
-    is_stored,
-    may_have_been_resized,
-)
+from podlaw.manifests.objects.stored_pods import as_replaced, is_existing_pod, is_stored, may_have_been_resized
 from podlaw.manifests.objects.workloads import ephemeral_claims
 from podlaw.manifests.problems.skipped import NO_NEW_OBJECT
+from podlaw.manifests.units.state import OBJECT_INPUTS
 from podlaw.manifests.units.subjects import CLAIM, POD, Subject
 from podlaw.messages.requests.request import admission_inputs
-
-_KINDS_BY_INPUT: Final = {"pod": POD, "persistentVolumeClaim": CLAIM}
-"""The inputs of rules that are the object itself, with their kinds."""
 
 FINISHED: Final = "finished Pod"
 
@@ -36,6 +29,7 @@ class Found(NamedTuple):
 
     kind: str
     value: dict[str, Any]
+    cluster: str
     namespace: str
     workload: str
     """The title of what it belongs to, such as ``Deployment team/web``; replicas share it."""
@@ -52,6 +46,11 @@ class Found(NamedTuple):
     has_old_defaults: bool = True
     """Whether the defaults that its annotation lists are from LimitRanges. A manifest may have copied them."""
 
+    @property
+    def subject(self) -> Subject:
+        """The object in the form that ``workloads`` takes."""
+        return Subject(self.kind, self.value, "", self.namespace)
+
 
 class Left(NamedTuple):
     """An object that is left out of the evaluation, and why."""
@@ -61,18 +60,18 @@ class Left(NamedTuple):
     """Whether the object is malformed. Otherwise, it is only skipped."""
 
 
-def found(value: Any, kind: str) -> Iterator[Found | Left]:
+def found(value: Any, kind: str, cluster: str) -> Iterator[Found | Left]:
     """Yield what Kubernetes creates for an object of a kind."""
     if not isinstance(value, dict):
         yield Left("is not an object", is_error=True)
     elif is_existing_pod(value, kind):
-        pod = _replacement_for(value)
+        pod = _replacement_for(value, cluster)
         yield pod
-        if isinstance(pod, Found) and _has_ephemeral_volumes(value):
-            for claim in ephemeral_claims(Subject(POD, pod.value, "", pod.namespace)):
+        if isinstance(pod, Found):
+            for claim in ephemeral_claims(pod.subject):
                 yield pod._replace(kind=CLAIM, value=claim.value)
     elif is_logged_call(value):
-        yield _from_log_entry(value)
+        yield _from_log_entry(value, cluster)
 
 
 def is_logged_call(value: dict[str, Any]) -> bool:
@@ -85,11 +84,7 @@ def namespace_of(value: Any) -> str:
     return text_at(value, "metadata", "namespace") or "default"
 
 
-def _has_ephemeral_volumes(pod: dict[str, Any]) -> bool:
-    return any(isinstance(volume, dict) and "ephemeral" in volume for volume in items_at(pod, "spec", "volumes"))
-
-
-def _replacement_for(pod: dict[str, Any]) -> Found | Left:
+def _replacement_for(pod: dict[str, Any], cluster: str) -> Found | Left:
     """Return the Pod that replaces a stored one."""
     namespace = pod["metadata"].get("namespace") or "default"
     if has_ended(pod) and is_stored(pod):
@@ -97,19 +92,20 @@ def _replacement_for(pod: dict[str, Any]) -> Found | Left:
     if not isinstance(namespace, str):
         return Left("has a namespace that is not a text", is_error=True)
 
-    return Found(POD, as_replaced(pod), namespace, workload_title(pod, POD), may_be_resized=may_have_been_resized(pod))
+    workload = workload_title(pod, POD)
+    return Found(POD, as_replaced(pod), cluster, namespace, workload, may_be_resized=may_have_been_resized(pod))
 
 
-def _from_log_entry(entry: dict[str, Any]) -> Found | Left:
+def _from_log_entry(entry: dict[str, Any], cluster: str) -> Found | Left:
     """Return the object in an entry of a decision log, with the other inputs that were logged for it."""
     inputs = entry["input"]
     if not isinstance(inputs, dict) or inputs.get("operation", "CREATE") != "CREATE":
         return Left(NO_NEW_OBJECT)
-    subject_input = next((name for name in _KINDS_BY_INPUT if name in inputs), "")
-    if not subject_input:
+    kind = next((kind for kind, name in OBJECT_INPUTS.items() if name in inputs), "")
+    if not kind:
         return Left(NO_NEW_OBJECT)
 
-    kind = _KINDS_BY_INPUT[subject_input]
+    subject_input = OBJECT_INPUTS[kind]
     value = inputs[subject_input]
     # Of the state of a node, only the node's own rules take the statistics and the kubelet's settings.
     settings = {"operation", "olderKubelet", "withoutHouseValues"}
@@ -120,6 +116,7 @@ def _from_log_entry(entry: dict[str, Any]) -> Found | Left:
     return Found(
         kind,
         value,
+        cluster,
         namespace_of(value),
         workload_title(value, kind),
         beside=beside,

@@ -1,11 +1,12 @@
 """What an audit asks: one answer about each object, or two that are compared."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
 from podlaw.manifests.json_path import changed
+from podlaw.manifests.problems.missing_constraints import MissingConstraints
 from podlaw.manifests.units.state import EVERYWHERE, ClusterState
 
 NamespaceKey = tuple[str, str]
@@ -46,5 +47,7 @@ class Question:
     """The version that the settings name for plain files. It stands for their kubelets too."""
     server_versions: Mapping[str, str] = field(default_factory=dict)
     """What the API server of each live cluster reports."""
+    unapplied: Mapping[str, Sequence[MissingConstraints]] = field(default_factory=dict)
+    """The constraints of each cluster that cannot be applied as they are written. They fail what they may reach."""
     replaced: Mapping[NamespaceKey, list[tuple[str, ...]]] = field(default_factory=dict)
     """The other fields of each ``REPLACED`` row of a namespace, once all Pods are counted."""

@@ -1,6 +1,6 @@
-"""Counts the parts of all files, in this process or in others."""
+"""Works through the parts or the namespaces of an audit, in this process or in others."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
@@ -12,6 +12,11 @@ from podlaw.audit.rows import Tally
 from podlaw.audit.sides import Sides
 from podlaw.processes import ProcessPool
 
+type _Work[Task] = Callable[[Task, Answers], Tally]
+
+_ANSWERS: list[Answers] = []
+"""What a worker process keeps from task to task: the rules, and their answers so far."""
+
 
 class Counted(NamedTuple):
     """A part of a file with its counts."""
@@ -20,26 +25,26 @@ class Counted(NamedTuple):
     tally: Tally
 
 
-_ANSWERS: list[Answers] = []
-"""What a worker process keeps from part to part: the rules, and their answers so far."""
+def counted(question: Question, parts: Sequence[Part], processes: int) -> Iterator[Counted]:
+    """Yield each part with its tally, in order."""
+    return map(Counted, parts, run_tasks(count, parts, question, processes), strict=True)
 
 
-def counted(question: Question, parts: Iterable[Part], processes: int) -> Iterator[Counted]:
-    """Yield each part with its tally, in order.
+def run_tasks[Task](work: _Work[Task], tasks: Iterable[Task], question: Question, processes: int) -> Iterator[Tally]:
+    """Yield the tally of each task, in order.
 
     :raises PolicyError: if the rules have errors.
     :raises BrokenProcessPool: if a process ends, for example because there is no memory left.
     """
-    if processes == 1:
+    if processes <= 1:
         answers = Answers(Sides(question))
-        yield from (Counted(part, count(part, answers)) for part in parts)
-        return
-    yield from ProcessPool(processes, partial(_start_worker, question)).map(_count_in_worker, parts)
+        return (work(task, answers) for task in tasks)
+    return ProcessPool(processes, partial(_start_worker, question)).map(partial(_work_in_worker, work), tasks)
 
 
 def _start_worker(question: Question) -> None:
     _ANSWERS.append(Answers(Sides(question)))
 
 
-def _count_in_worker(part: Part) -> Counted:
-    return Counted(part, count(part, _ANSWERS[0]))
+def _work_in_worker[Task](work: _Work[Task], task: Task) -> Tally:
+    return work(task, _ANSWERS[0])

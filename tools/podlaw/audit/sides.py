@@ -14,6 +14,8 @@ from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import ClusterState
 from podlaw.manifests.units.subjects import LIMIT_RANGE, Subject
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.changes import Change
 from podlaw.workloads.local_client import LocalClient
 
 OBJECT_ERRORS: Final = (EvaluationFault, RequestError, UnsupportedRequest)
@@ -42,10 +44,18 @@ class Sides:
         """Return what evaluates for a side, in this process."""
         return LocalClient(self.policy(side), errors=OBJECT_ERRORS)
 
+    def version(self, side: Side, cluster: str) -> str:
+        """Return the Kubernetes version of a side in a cluster; "" for the default."""
+        return side.kubernetes or self.question.versions.get(cluster, "")
+
+    def answers_in(self, change: Change) -> list[Answer]:
+        """Return the answer of each side."""
+        return [change.old, change.new] if self.is_comparison else [change.new]
+
     def options(self, side: Side, cluster: str, *, with_trace: bool = False) -> pb.EvaluateRequest:
         """Return the base of all requests. An object that is created again passes the mutating webhooks again."""
         return pb.EvaluateRequest(
-            kubernetes=side.kubernetes or self.question.versions.get(cluster, ""),
+            kubernetes=self.version(side, cluster),
             time=self.question.time,
             repeats_mutation=True,
             trace=pb.TRACE_LEVEL_FIRINGS if with_trace else None,

@@ -2,26 +2,14 @@
 
 import hashlib
 import json
-from collections import Counter
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from collections import Counter, defaultdict
+from collections.abc import Iterator
 from typing import Any
 
-from podlaw.audit.rows import FIELDS, RUNNING, Row, RowKind, Tally
+from podlaw.audit.rows import FIELDS, RUNNING, FindingRow, RequestsRow, Row, RowKind, Tally
 
-
-@dataclass(frozen=True, slots=True)
-class Finding:
-    """What many Pods have in common: their workload, the rule, the reason, and how many they are."""
-
-    workload: str
-    rule: str
-    reason: str
-    count: int
-    namespace: str
-    """The namespace of the workload, with its cluster if there are several."""
-    is_further: bool
-    """Whether another finding counts the same Pods."""
+Findings = dict[FindingRow, int]
+"""How many Pods or other objects each row is about."""
 
 
 def fields_of(tally: Tally, kind: str) -> list[Row]:
@@ -40,35 +28,27 @@ def is_complete(tally: Tally) -> bool:
     return RowKind.ANSWERED in kinds and not kinds & {RowKind.ERROR, RowKind.NOT_CHECKED, RowKind.MISSING_CALL}
 
 
-def findings(tally: Tally, kind: str) -> list[Finding]:
+def findings(tally: Tally, kind: str) -> Findings:
     """Return the findings of a kind, such as ``refused``, the largest first.
 
     A workload has as many Pods as run, or as it wants if those are more.
     """
-    by_workload: dict[str, dict[str, list[Finding]]] = {}
-    for (row_kind, *fields), count in tally.items():
-        if row_kind in (kind, f"also {kind}"):
-            source, workload, rule, reason, namespace = fields
-            finding = Finding(workload, rule, reason, count, namespace, is_further=row_kind != kind)
-            by_workload.setdefault(workload, {}).setdefault(source, []).append(finding)
+    by_workload: dict[str, dict[str, Findings]] = defaultdict(lambda: defaultdict(dict))
+    for row, count in tally.items():
+        if row[0] in (kind, f"also {kind}"):
+            finding = FindingRow(*row)
+            by_workload[finding.workload][finding.source][finding] = count
 
-    counted = (finding for by_source in by_workload.values() for finding in _of_larger_source(by_source))
-    return sorted(counted, key=_largest_first)
-
-
-def _of_larger_source(by_source: dict[str, list[Finding]]) -> list[Finding]:
-    """Return the findings about the running Pods of a workload, or about its planned ones if those are more."""
-    larger = max(by_source, key=lambda source: (pod_count(by_source[source]), source == RUNNING))
-    return by_source[larger]
+    counts: Findings = {}
+    for by_source in by_workload.values():
+        counts |= by_source[max(by_source, key=lambda source: (pod_count(by_source[source]), source == RUNNING))]
+    order = sorted(counts, key=lambda row: (-counts[row], row.workload, row.is_further, row.rule, row.reason))
+    return {finding: counts[finding] for finding in order}
 
 
-def _largest_first(finding: Finding) -> tuple[int, str, bool, str, str]:
-    return -finding.count, finding.workload, finding.is_further, finding.rule, finding.reason
-
-
-def pod_count(found: Iterable[Finding]) -> int:
+def pod_count(found: Findings) -> int:
     """Return how many Pods or other objects findings are about."""
-    return sum(finding.count for finding in found if not finding.is_further)
+    return sum(count for finding, count in found.items() if not finding.is_further)
 
 
 def reserved(tally: Tally, side: int) -> dict[str, Counter[str]]:
@@ -77,10 +57,9 @@ def reserved(tally: Tally, side: int) -> dict[str, Counter[str]]:
     Running Pods count. In a namespace without any, the Pods that its workloads want count instead.
     """
     totals: dict[str, dict[str, Counter[str]]] = {}
-    for (kind, *fields), count in tally.items():
-        if kind == RowKind.REQUESTS and fields[-1] == str(side):
-            source, namespace, resource, _ = fields
-            totals.setdefault(namespace, {}).setdefault(source, Counter())[resource] += count
+    for row in (RequestsRow(*row) for row in tally if row[0] == RowKind.REQUESTS):
+        if row.side == str(side):
+            totals.setdefault(row.namespace, {}).setdefault(row.source, Counter())[row.resource] += tally[row]
     return {name: sources.get(RUNNING) or next(iter(sources.values())) for name, sources in totals.items()}
 
 

@@ -1,13 +1,11 @@
 """Finds the evictions and killed containers of an audit, with the code that `evaluate` uses."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
-from pathlib import Path
+from collections.abc import Collection, Iterator
 from typing import Final
 
-from podlaw.audit.failed_pods import read_troubled_namespaces
-from podlaw.audit.files import Part
-from podlaw.audit.namespace_files import read_objects
+from podlaw.audit.namespace_files import ObjectWriter, read_objects
+from podlaw.audit.namespace_sorting import TROUBLED
 from podlaw.audit.question import Question
 from podlaw.audit.rows import RemarkRow, ReportedText, Row, RowKind, TroubledWorkload, in_cluster
 from podlaw.audit.sides import Sides
@@ -24,20 +22,17 @@ _MAX_PODS: Final = 20
 """How many of the newest troubled Pods of a workload are examined. A node under pressure can leave thousands."""
 
 
-def death_rows(
-    question: Question, troubled: Collection[TroubledWorkload], parts: Sequence[Part], folder: Path
-) -> Iterator[Row]:
+def death_rows(question: Question, troubled: Collection[TroubledWorkload], files: ObjectWriter) -> Iterator[Row]:
     """Yield a warning for each of the ``troubled`` workloads whose Pods have died.
 
-    The Pods are read again from ``parts``, the pieces of the input files. ``folder`` is the temporary folder.
+    Whether that still matters depends on its other Pods, on its template and on events, which are in the ``files``.
     """
-    if DIED in question.ignored:
-        return
     (side,) = question.sides
     sides = Sides(question)
     ask = sides.client(side).ask
 
-    for (cluster, namespace), objects in read_troubled_namespaces(troubled, parts, folder):
+    for cluster, namespace in sorted({(workload.cluster, workload.namespace) for workload in troubled}):
+        objects = files.load((cluster, namespace)) + files.load((cluster, namespace, TROUBLED))
         documents = read_objects(objects, namespace, sides.kinds)
         workloads = SavedWorkloads(documents.state.objects)
         documents.subjects = list(_find_troubled_pods(documents, workloads))

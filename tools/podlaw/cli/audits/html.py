@@ -34,7 +34,7 @@ def _tables(tally: Tally, sides: int) -> Iterator[Table]:
     """Yield a table for each group of findings, then one for each other kind of row that occurs."""
     for kind, title, findings in groups(tally, sides):
         if findings:
-            rows = [(f"{finding.count:,}", finding.workload, finding.reason, finding.rule) for finding in findings]
+            rows = [(f"{count:,}", row.workload, row.reason, row.rule) for row, count in findings.items()]
             yield _table(title, ("count", "workload", "reason", "rule"), rows, is_bad=kind == RowKind.REJECTED)
 
     for kind, noun in _TITLES.items():

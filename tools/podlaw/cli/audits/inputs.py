@@ -34,7 +34,7 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     :raises ManifestError: if a file that should have the statistics of a node has none.
     """
     repository = read_repository(options)
-    rendered = repository.documents or Documents()
+    rendered = repository.by_side[0] if repository.by_side else Documents()
     plain_files = find_plain_files(options.filename or (), repository.paths, folder)
     collected = Inputs(repository, plain_files.left_out)
 

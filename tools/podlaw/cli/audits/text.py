@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from podlaw.audit.rows import FindingRow, ObjectTitle, ReportedText, Row, RowKind, Tally
-from podlaw.audit.summary import Finding, fields_of, findings, is_complete, number, pod_count, reserved
+from podlaw.audit.summary import Findings, fields_of, findings, is_complete, number, pod_count, reserved
 from podlaw.cli.nodes.text import size
 from podlaw.cli.output.style import Style
 from podlaw.manifests.objects.names import counted
@@ -39,6 +39,9 @@ _TITLES_FOR_TWO_SIDES: Final = {
     RowKind.NEWLY_ADMITTED: "that {are} rejected now would be admitted",
     RowKind.CHANGED: "would be different",
 }
+
+_HOUSE_WARNINGS: Final = RowKind.HOUSE_WARNING, RowKind.ALSO_HOUSE_WARNING
+"""A tally also has these among the warnings about objects."""
 
 
 class _RemarkHeading(NamedTuple):
@@ -105,7 +108,8 @@ def _no_rejection_heading(tally: Tally, title: str, style: Style) -> str:
 
 def _remark_lines(tally: Tally, style: Style) -> Iterator[str]:
     """Yield a count and examples for errors, for unchecked objects and for warnings."""
-    already_shown = set(_house_warnings(tally))
+    house_warnings = (FindingRow(*row) for row in tally if row[0] in _HOUSE_WARNINGS)
+    already_shown = {(row.workload, row.reason) for row in house_warnings}
     for kind, heading in _REMARK_HEADINGS.items():
         remarks = fields_of(tally, kind)
         if kind == RowKind.WARNING:
@@ -129,15 +133,7 @@ def _choose_examples(warnings: Sequence[Row]) -> list[Row]:
     return list(by_text.values())[:_MAX_LISTED]
 
 
-def _house_warnings(tally: Tally) -> Iterator[Row]:
-    """Yield the workload and reason of each house warning. A tally also has these among the warnings about objects."""
-    for kind in (RowKind.HOUSE_WARNING, RowKind.ALSO_HOUSE_WARNING):
-        for fields in fields_of(tally, kind):
-            row = FindingRow(kind, *fields)
-            yield row.workload, row.reason
-
-
-def groups(tally: Tally, sides: int) -> Iterator[tuple[RowKind, str, list[Finding]]]:
+def groups(tally: Tally, sides: int) -> Iterator[tuple[RowKind, str, Findings]]:
     """Yield each kind of findings with a title and the findings."""
     predicates = _TITLES_FOR_TWO_SIDES if sides > 1 else _TITLES_FOR_ONE_SIDE
     for kind, predicate in predicates.items():
@@ -154,7 +150,7 @@ def groups(tally: Tally, sides: int) -> Iterator[tuple[RowKind, str, list[Findin
         yield RowKind.NAMESPACE_WARNING, f"{counted(len(warned), noun)} about namespaces", warned
 
 
-def _group_title(group: list[Finding], predicate: str) -> str:
+def _group_title(group: Findings, predicate: str) -> str:
     """Return a title such as "3 Pods and PVCs would be different"."""
     count = pod_count(group)
     if any(isinstance(finding.workload, ObjectTitle) for finding in group):
@@ -171,20 +167,20 @@ def _group_title(group: list[Finding], predicate: str) -> str:
     return f"{subject} {predicate.format(are='are', they_were='they were')}"
 
 
-def _group_lines(group: Sequence[Finding], style: Style, max_shown: int) -> Iterator[str]:
+def _group_lines(group: Findings, style: Style, max_shown: int) -> Iterator[str]:
     """Yield the counts by rule and by namespace, and the largest findings."""
     by_rule: Counter[str] = Counter()
     by_namespace: Counter[str] = Counter()
-    for finding in group:
-        by_rule[finding.rule or "-"] += finding.count
+    for finding, count in group.items():
+        by_rule[finding.rule or "-"] += count
         if not finding.is_further:  # otherwise another finding counts the same Pods
-            by_namespace[finding.namespace or "-"] += finding.count
+            by_namespace[finding.namespace or "-"] += count
     yield from _under_heading(f"by rule: {_format_counts(by_rule)}", style)
     yield from _under_heading(f"by namespace: {_format_counts(by_namespace)}", style)
 
-    width = len(f"{group[0].count:,}")
-    for finding in group[:max_shown]:
-        count_column = f"{finding.count:{width},}  "
+    width = len(f"{max(group.values()):,}")
+    for finding, count in list(group.items())[:max_shown]:
+        count_column = f"{count:{width},}  "
         text = f"{count_column}{finding.workload}: {finding.reason}"
         yield from style.paragraph(text, indent=2, hanging=len(count_column))
     if len(group) > max_shown:

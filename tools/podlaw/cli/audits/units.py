@@ -42,66 +42,90 @@ class Repository(NamedTuple):
 
     paths: Sequence[str] = ()
     """The paths that form it; empty if all are plain files."""
-    documents: Documents | None = None
-    upgraded: Documents | None = None
-    """The same for the version of ``--to``, for which a chart may render other objects."""
+    by_side: Sequence[Documents] = ()
+    """Its units before and after ``--to``, for which a chart may render other objects."""
     is_pooled: bool = False
     """Whether files of several folders count as one cluster, although they may be for several environments."""
 
 
+class _Manifests(NamedTuple):
+    """The files of ``-f`` that `evaluate` can read. Exports such as ``pods.jsonl.gz`` are not among them."""
+
+    paths: list[str]
+    """The named files and folders that have some."""
+    files: list[Path]
+    is_beside_export: bool
+
+    @property
+    def has_folders(self) -> bool:
+        """Whether they are in several folders, which may be for several environments."""
+        return len({file.parent for file in self.files}) > 1
+
+
 def read_repository(options: argparse.Namespace) -> Repository:
-    """Read the paths of ``-f`` as a repository, unless it makes no difference to read them as one export."""
-    named = [Path(name) for name in options.filename or ()]
-    paths = [path for path in named if path.is_dir() or path.suffix.lower() in SUFFIXES]
-    listings = {path: _list_files(path) for path in paths}
-    files = [file for file in chain.from_iterable(listings.values()) if file.is_file()]
-    if not files:
+    """Read the paths of ``-f`` as a repository, unless they are too large, or it makes no difference."""
+    manifests = _find_manifests([Path(name) for name in options.filename or ()])
+    if not manifests.files:
         return Repository()
 
     settings = settings_for(options, named_folders(options)[-1], user_of(options))
-    has_folders = len({file.parent for file in files}) > 1
-    needs_rendering = settings.render and any(file.name in MARKERS for file in files)
-    is_large = sum(file.stat().st_size for file in files) > _MAX_PLAIN_BYTES
-    if options.nodes or (is_large and not needs_rendering):
-        return Repository(is_pooled=has_folders)
-    has_export = paths != named or any(inside(path, _EXPORTS) for path in paths if path.is_dir())
-    may_have_units = needs_rendering or has_folders or settings.exclude
-    if not may_have_units and (has_export or all(map(_is_export, files))):
+    needs_rendering = settings.render and any(file.name in MARKERS for file in manifests.files)
+    is_too_large = not needs_rendering and sum(file.stat().st_size for file in manifests.files) > _MAX_PLAIN_BYTES
+    if options.nodes or is_too_large:
+        return Repository(is_pooled=manifests.has_folders)
+    if not (needs_rendering or manifests.has_folders or settings.exclude) and _is_one_export(manifests):
         return Repository()
 
-    names = [str(path) for path in paths if listings[path]]
-    documents, upgraded = _read_units(names, settings, options)
-    require_one_cluster(documents)
-    has_gitops_objects = any(map(is_deployer, documents.state.objects))  # such as an Application of Argo CD
+    by_side = _read_units(manifests.paths, settings, options)
+    require_one_cluster(by_side[0])
+    if not settings.exclude and not _differs_from_export(by_side[0], manifests, options.namespace):
+        return Repository()
+    turn_into_errors(by_side[-1])
+    return Repository(manifests.paths, by_side)
+
+
+def _find_manifests(named: Sequence[Path]) -> _Manifests:
+    paths: list[str] = []
+    files: list[Path] = []
+    is_beside_export = False
+    for path in named:
+        if path.is_dir():
+            listing = inside(path, {*SUFFIXES, *MARKERS})
+            is_beside_export |= bool(inside(path, _EXPORTS))
+        else:
+            listing = [path] if path.suffix.lower() in SUFFIXES else []
+            is_beside_export |= not listing
+        if listing:
+            paths.append(str(path))
+            files += filter(Path.is_file, listing)
+    return _Manifests(paths, files, is_beside_export)
+
+
+def _is_one_export(manifests: _Manifests) -> bool:
+    """Guess, without decoding them, whether the files of one folder have the objects of a cluster."""
+    return manifests.is_beside_export or all(_UID.search(file_source(file).data) for file in manifests.files)
+
+
+def _differs_from_export(documents: Documents, manifests: _Manifests, namespace: str | None) -> bool:
+    """Whether reading a repository has found anything that reading an export would miss."""
+    if len(documents.units) > 1 or any(map(is_deployer, documents.state.objects)):
+        return True
+    if any(notice.gap for notice in documents.unchecked):
+        return True
     # The constraints of an export must reach the plain files, which matters more than their doubts.
-    depends_on_reading = bool(documents.doubtful_constraints or options.namespace) and not has_export
-    has_gaps = any(notice.gap for notice in documents.unchecked)
-    if len(documents.units) > 1 or has_gitops_objects or has_gaps or settings.exclude or depends_on_reading:
-        turn_into_errors(upgraded)
-        return Repository(names, documents, upgraded)
-    return Repository()
+    return bool(documents.doubtful_constraints or namespace) and not manifests.is_beside_export
 
 
-def _list_files(path: Path) -> Sequence[Path]:
-    return inside(path, {*SUFFIXES, *MARKERS}) if path.is_dir() else [path]
-
-
-def _is_export(file: Path) -> bool:
-    """Guess whether a file has objects of a cluster."""
-    source = file_source(file)
-    return bool(_UID.search(source.data))
-
-
-def _read_units(names: Sequence[str], settings: Settings, options: argparse.Namespace) -> tuple[Documents, Documents]:
-    """Return the units as they are rendered for the old and for the new Kubernetes version."""
+def _read_units(names: Sequence[str], settings: Settings, options: argparse.Namespace) -> list[Documents]:
+    """Return the units as they are rendered before and after an upgrade."""
     named, namespace = options.before or options.kubernetes, options.namespace or ""
     new = read(names, namespace, replace(settings, kubernetes=options.after or named or settings.kubernetes))
     if not (new.depends_on_version and options.after):
-        return new, new
+        return [new, new]
 
     minors = common_minors(named_folders(options))
     from_versions = starts_of_units(new, minors, options.after, named, settings.kubernetes, is_audit=True)
-    return read(names, namespace, replace(settings, kubernetes=version_to_render(from_versions))), new
+    return [read(names, namespace, replace(settings, kubernetes=version_to_render(from_versions))), new]
 
 
 def export_units(documents: Documents, folder: Path) -> Iterator[tuple[str, str]]:
