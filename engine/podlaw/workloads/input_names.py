@@ -3,9 +3,11 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
 from typing import Final
 
+import msgspec
+
+from podlaw.engine.values.records import Record
 from podlaw.manifests.json_path import is_below
 from podlaw.messages.responses.outcome import UNUSABLE
 from podlaw.messages.responses.topics import FIELD_PROBLEM
@@ -28,15 +30,14 @@ _NOUNS: Final = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class InputNames:
+class InputNames(Record, frozen=True):
     """Knows where the parts of a ``NodeState`` came from, such as ``summary`` or ``pods[2]``.
 
     ``files`` has the file of each part that was supplied. ``steps`` tells users how to supply a missing part.
     """
 
-    files: Mapping[str, str] = field(default_factory=dict)
-    steps: Mapping[str, str] = field(default_factory=dict)
+    files: Mapping[str, str] = msgspec.field(default_factory=dict)
+    steps: Mapping[str, str] = msgspec.field(default_factory=dict)
 
     def text(self, path: str, problem: str) -> str:
         """Describe a problem with a field of the request in the user's terms, with a next step if there is one."""

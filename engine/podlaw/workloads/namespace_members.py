@@ -6,8 +6,10 @@ claim. A plain Pod or a ResourceQuota has the one answer about itself, and a Ser
 
 from collections import defaultdict
 from collections.abc import Iterable
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from typing import NamedTuple
+
+import msgspec
 
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.objects.kinds import shipped_kinds
@@ -26,13 +28,12 @@ class Template(NamedTuple):
     verdict: pb.Verdict
 
 
-@dataclass(slots=True)
-class Member:
+class Member(msgspec.Struct):
     """An object of a namespace, and what the check of that namespace says about it."""
 
     subject: Subject
-    answers: list[Answer] = field(default_factory=list)
-    findings: list[pb.Finding] = field(default_factory=list)
+    answers: list[Answer] = msgspec.field(default_factory=list)
+    findings: list[pb.Finding] = msgspec.field(default_factory=list)
     why_not_checked: str = ""
     doubt: str = ""
     """As in :class:`Answer`."""

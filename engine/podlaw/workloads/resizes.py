@@ -1,9 +1,10 @@
 """The Pods that a VerticalPodAutoscaler can make, and what their verdicts mean for their workload."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any, Final
 
+from podlaw.engine.values.records import Record
 from podlaw.manifests.json_path import changed, steps_of
 from podlaw.manifests.units.subjects import Subject, container_names
 from podlaw.messages.responses.findings import SHORT_SUMMARY
@@ -22,8 +23,7 @@ TOO_LARGE: Final = "vertical-autoscalers/above-maximum"
 TOO_SMALL: Final = "vertical-autoscalers/below-minimum"
 
 
-@dataclass(frozen=True, slots=True)
-class Resize:
+class Resize(Record, frozen=True):
     """A Pod template at the smallest or largest size that the autoscaler named ``scaler`` can set.
 
     In the request about the namespace, ``member`` is the index of the workload, and ``template`` that of its template.

@@ -12,7 +12,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     """Run the command and return its exit status: 130 after Ctrl-C, and 2 after a crash, since 1 means "rejected"."""
     if arguments is None:
         # podlaw runs as a program of its own. Its modules and rules live until the end, so collect garbage rarely.
-        gc.set_threshold(100_000)
+        gc.set_threshold(200_000)
         atexit.register(gc.freeze)
 
     try:

@@ -6,10 +6,11 @@ help and completion load neither the code of a command nor an optional dependenc
 
 import argparse
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
 from importlib import import_module
 from pathlib import Path
 from typing import NamedTuple
+
+from podlaw.engine.values.records import Record
 
 
 class RulesUse(NamedTuple):
@@ -27,8 +28,7 @@ class RulesUse(NamedTuple):
     """Whether the command prints these warnings itself, with their source lines."""
 
 
-@dataclass(frozen=True, slots=True)
-class Command:
+class Command(Record, frozen=True):
     """A command: what it does, its arguments, and examples of its use."""
 
     name: str
@@ -38,8 +38,7 @@ class Command:
     rules_use: Callable[[argparse.Namespace], RulesUse] = lambda options: RulesUse([options.rules])
 
 
-@dataclass(frozen=True, slots=True)
-class CommandGroup:
+class CommandGroup(Record, frozen=True):
     """A command that only holds others; ``members`` are the names of their modules."""
 
     name: str

@@ -3,11 +3,11 @@
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
+from podlaw.engine.values.records import Record
 from podlaw.engine.verdict import Finding, Verdict
 
 
-@dataclass(frozen=True, slots=True)
-class Change:
+class Change(Record, frozen=True):
     """One amount of the object: its path, and its text before and after ("" if it is absent)."""
 
     path: str
@@ -15,8 +15,7 @@ class Change:
     after: str
 
 
-@dataclass(frozen=True, slots=True)
-class Step:
+class Step(Record, frozen=True):
     """One instruction of the alternative to a fix, as ``text``.
 
     If it changes one field, ``root`` is the input, such as ``limitRanges[0]``, or "" for the object itself. ``path`` is

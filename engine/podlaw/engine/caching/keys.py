@@ -28,7 +28,7 @@ import hashlib
 import marshal
 import sys
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import cached_property, lru_cache
 from importlib.util import MAGIC_NUMBER
 from typing import TYPE_CHECKING
@@ -37,13 +37,13 @@ from podlaw.engine.loading.plain_data import meaning, to_data
 from podlaw.engine.shipped_record import affects_answers, files_match_release, read_release_record
 from podlaw.engine.syntax.outline import Question
 from podlaw.engine.syntax.rule_files import RuleFile, RuleFiles, rule_files, shipped_folder
+from podlaw.engine.values.records import Record
 
 if TYPE_CHECKING:
     from podlaw.engine.loading.policy_tree import PolicyTree
 
 
-@dataclass(frozen=True, slots=True)
-class PolicyKeys:
+class PolicyKeys(Record, frozen=True):
     """The keys of one policy or subpolicy."""
 
     folder: str

@@ -8,26 +8,28 @@ import hashlib
 import marshal
 import sys
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field, fields, is_dataclass
+from dataclasses import fields, is_dataclass
 from functools import cache
 from typing import Any, Final
+
+import msgspec
 
 from podlaw.engine.values.frozen import constructor
 from podlaw.engine.values.quantity import Notation, Quantity
 from podlaw.engine.values.quantity.syntax import ParsedQuantity
+from podlaw.engine.values.records import Record
 
 _PLAIN: Final = frozenset((str, bytes, int, bool, float, type(None)))
 _QUANTITY: Final = "quantity"
 _LAYOUT: Final = frozenset(("Place", "Layout"))
 
 
-@dataclass(frozen=True, eq=False)
-class Encoding:
+class Encoding(Record, frozen=True, eq=False):
     """How dataclasses become plain data."""
 
     left_out: frozenset[str] = frozenset()
     """The names of the classes that become None, and of the fields that are dropped, as ``name`` or ``Class.name``."""
-    converters: Mapping[str, Callable[[Any], Any]] = field(default_factory=dict)
+    converters: Mapping[str, Callable[[Any], Any]] = msgspec.field(default_factory=dict)
     """By the name of a class, a function that converts it in a way of its own."""
 
 
@@ -121,10 +123,10 @@ def _generate_builder(tag: str) -> Callable[..., Any]:
         return lambda _, *plain_values: create(*plain_values)
 
     class_ = _find_class(tag)
-    types = {f"v{number}": field.type for number, field in enumerate(fields(class_))}
-    arguments = [name if type_ in _PLAIN else f"from_data({name})" for name, type_ in types.items()]
-    source = f"lambda _, {', '.join(types)}: create({', '.join(arguments)})"
-    scope = {"create": _choose_constructor(class_), "from_data": from_data}
+    names = [f"v{number}" for number in range(len(fields(class_)))]
+    arguments = [f"{name} if type({name}) in _PLAIN else from_data({name})" for name in names]
+    source = f"lambda _, {', '.join(names)}: create({', '.join(arguments)})"
+    scope = {"create": _choose_constructor(class_), "from_data": from_data, "_PLAIN": _PLAIN}
     builder: Callable[..., Any] = eval(source, scope)  # noqa: S307
     return builder
 
@@ -151,6 +153,9 @@ def _find_class(name: str) -> Any:
 
 
 def _choose_constructor(class_: Any) -> Any:
+    if issubclass(class_, Record):
+        return class_
+
     # A frozen dataclass is slow to create. The faster constructor only fills slots.
     fields_are_slots = vars(class_).get("__slots__") == tuple(field.name for field in fields(class_))
     if class_.__dataclass_params__.frozen and fields_are_slots and not hasattr(class_, "__post_init__"):

@@ -10,8 +10,9 @@ texts and comparisons of two columns are never used, because each of them is wro
 
 import json
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import Final
+
+from podlaw.engine.values.records import Record
 
 MAX_RULES: Final = 50
 MAX_CONDITIONS: Final = 28
@@ -28,8 +29,7 @@ HEAD_SHAPE: Final = -2
 """The negative shapes belong to two marker rows, with which ``ruleset.py`` begins and ends each batch."""
 
 
-@dataclass(frozen=True, slots=True)
-class Condition:
+class Condition(Record, frozen=True):
     """Compares a column with a number; it does not hold if the column has no value.
 
     ``operator`` is one of eq, neq, lt, lte, gt, gte.
@@ -40,16 +40,14 @@ class Condition:
     operand: int
 
 
-@dataclass(frozen=True, slots=True)
-class MatchRule:
+class MatchRule(Record, frozen=True):
     """A conjunction: it matches each row of its ``shape`` that meets all ``conditions`` (none: every such row)."""
 
     shape: int
     conditions: tuple[Condition, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class Definition:
+class Definition(Record, frozen=True):
     """One engine ruleset: its JSON text, the indices of its rules by the engine's names, and their shapes."""
 
     text: str

@@ -8,18 +8,17 @@ This case becomes a :class:`CaseRun`. Its :class:`Action` has what is the same f
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from typing import Any
 
 from podlaw.engine.runtime.context import Environment
+from podlaw.engine.values.records import Record
 from podlaw.engine.verdict import RuleReference
 
 Facts = tuple[Any, ...]
 """The value of each variable under `for each` in one iteration, which is called a row. Most of them are facts."""
 
 
-@dataclass(frozen=True, slots=True)
-class DenyingSet:
+class DenyingSet(Record, frozen=True):
     """The settings of a rule set for its denials; :class:`podlaw.engine.syntax.rule_tree.RuleSet` documents them."""
 
     name: str
@@ -28,8 +27,7 @@ class DenyingSet:
     only_if_clean: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Action:
+class Action(Record, frozen=True):
     """What a case does, except for the values that its function computes."""
 
     kind: str
@@ -63,8 +61,7 @@ class Action:
     """The kind and name of each field that may have the same path as ``field``; see ``aliases.py``."""
 
 
-@dataclass(frozen=True, slots=True)
-class CaseRun:
+class CaseRun(Record, frozen=True):
     """A case that is ready to run."""
 
     action: Action

@@ -1,10 +1,12 @@
 """The records in which compiled rules say what their answers depend on."""
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
 from typing import Any, Literal
 
+import msgspec
+
 from podlaw.engine.runtime.context import Environment
+from podlaw.engine.values.records import Record
 
 Source = tuple[str, str]
 """Where a value comes from: a field such as ``("Pod", "name")``, or an input such as ``("input", "time")``."""
@@ -16,8 +18,7 @@ TextTests = Callable[[Environment, str], Any]
 """A generated function that returns the results of all tests that rules make of a text."""
 
 
-@dataclass(frozen=True, slots=True)
-class DecisiveUse:
+class DecisiveUse(Record, frozen=True):
     """A use of a name, such as that of a container, that can affect what a rule does and not just its message."""
 
     needed_inputs: frozenset[str]
@@ -26,8 +27,7 @@ class DecisiveUse:
     """The other field, if the rule only tests whether the two are equal."""
 
 
-@dataclass(frozen=True, slots=True)
-class CacheKeyFields:
+class CacheKeyFields(Record, frozen=True):
     """What an answer depends on. ``cache_key/derivation.py`` writes it, and ``cache_key/relevance.py`` applies it."""
 
     fields: frozenset[Source]
@@ -36,9 +36,9 @@ class CacheKeyFields:
     """For each input that is a text, such as the time, the function that tests it."""
     names: Mapping[str, tuple[tuple[str, ...], TextTests]]
     """For each input that is an object with a name, the path of the name and the function that tests it."""
-    decisive: Mapping[Source, tuple[DecisiveUse, ...]] = field(default_factory=dict)
+    decisive: Mapping[Source, tuple[DecisiveUse, ...]] = msgspec.field(default_factory=dict)
     """For each field that is a name, the uses that do more than show it."""
-    unused_without: Mapping[str, frozenset[Source]] = field(default_factory=dict)
+    unused_without: Mapping[str, frozenset[Source]] = msgspec.field(default_factory=dict)
     """For each input, the fields that no rule uses without it."""
-    untested_texts: Mapping[Source, TextUse] = field(default_factory=dict)
+    untested_texts: Mapping[Source, TextUse] = msgspec.field(default_factory=dict)
     """The texts whose spelling decides nothing without a node."""

@@ -23,7 +23,7 @@ from podlaw.engine.errors import FieldViolation, RequestError
 from podlaw.engine.runtime.actions import Action, CaseRun, Facts
 from podlaw.engine.runtime.effects import Effects, PendingDenial
 from podlaw.engine.runtime.facts import FactRecord
-from podlaw.engine.verdict import REFUSED, WARNING, Check, Comparison, Finding, RuleReference, new_finding
+from podlaw.engine.verdict import REFUSED, WARNING, Check, Comparison, Finding, RuleReference
 
 SUMMARY = "summary"
 """The key under `explain` that says in plain English what is wrong."""
@@ -95,7 +95,7 @@ def _build_findings(
     root = _choose_root(effects, action, subject)
     findings = []
     for message in messages:
-        finding = new_finding(
+        finding = Finding(
             severity=severity,
             summary=summary or plain_text(path, action.type, message),
             stage=action.stage,

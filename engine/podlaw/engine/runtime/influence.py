@@ -10,21 +10,21 @@ are the rejections about the same container, or about the whole Pod.
 
 import re
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import cache
 from typing import Final
 
 from podlaw.engine.runtime.effects import Effects, PendingDenial
 from podlaw.engine.runtime.facts import FactRecord
 from podlaw.engine.syntax.facts import FactSchema
+from podlaw.engine.values.records import Record
 from podlaw.engine.verdict import HOUSE_CAUSES, UNDECIDED_DEFAULTS, Finding, RuleReference
 
 _ELEMENT: Final = re.compile(r"[\w.]+\[\d+\]")
 """The start of a path that leads into an element of a list, such as ``spec.containers[0]``."""
 
 
-@dataclass(frozen=True, slots=True)
-class Influence:
+class Influence(Record, frozen=True):
     """The later rules that can see what one rule sets, by the names of their findings; see ``rule_influence.py``."""
 
     rules: frozenset[str]

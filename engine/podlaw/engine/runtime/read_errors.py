@@ -1,8 +1,9 @@
 """Collects the errors that are found while a request is read into facts."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
 from typing import Any, NamedTuple
+
+import msgspec
 
 from podlaw.engine.errors import FieldViolation
 from podlaw.engine.runtime.facts import FactRecord, Steps, format_steps
@@ -28,19 +29,18 @@ class OversizedField(NamedTuple):
     violation: FieldViolation
 
 
-@dataclass(slots=True)
-class ReadErrors:
+class ReadErrors(msgspec.Struct):
     """The errors in one request: invalid values, and quantities that Kubernetes rejects.
 
     In its methods, ``field_steps`` lead to a field within its fact. ``expected`` completes the message "must be ...".
     """
 
-    invalid: dict[FieldViolation, None] = field(default_factory=dict)
+    invalid: dict[FieldViolation, None] = msgspec.field(default_factory=dict)
     """The invalid values, as an ordered set."""
-    refused: list[RefusedQuantity] = field(default_factory=list)
+    refused: list[RefusedQuantity] = msgspec.field(default_factory=list)
     refused_stage: str = ""
     """The stage that rejects a malformed quantity of the current input; "" if that makes the request invalid."""
-    key_positions: dict[Steps, dict[str, int]] = field(default_factory=dict)
+    key_positions: dict[Steps, dict[str, int]] = msgspec.field(default_factory=dict)
     """The position of each key of a JSON object, by the object's path in the request."""
     oversized: tuple[OversizedField, ...] = ()
     steps: dict[FactRecord, Steps] | None = None

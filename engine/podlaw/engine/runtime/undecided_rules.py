@@ -12,9 +12,10 @@ For a manifest with variables, every house rule is decided one row at a time; se
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, Final
+
+import msgspec
 
 from podlaw.engine.runtime.actions import CaseRun, Facts
 from podlaw.engine.runtime.aliases import find_target
@@ -25,6 +26,7 @@ from podlaw.engine.runtime.effects import Effects, UndecidedCase
 from podlaw.engine.runtime.facts import FactRecord
 from podlaw.engine.runtime.finding_effects import record_passed_check
 from podlaw.engine.runtime.own_fields import find_variable_in_field
+from podlaw.engine.values.records import Record
 from podlaw.engine.values.row_choices import RowChoices
 from podlaw.engine.values.unreadable import UNKNOWN_RESULT, Undecided, UnreadableField, readable_fact
 from podlaw.engine.values.variable_texts import UnknownText, VariableText
@@ -39,8 +41,7 @@ _Match = tuple[int, Facts, Exception | None]
 """The number of a case, a row to which it may apply, and the reason if that is not certain."""
 
 
-@dataclass(frozen=True, slots=True)
-class IsolatedRule:
+class IsolatedRule(Record, frozen=True):
     """A rule with its ``number`` in the pass; ``codegen/isolated_rules.py`` writes its functions."""
 
     number: int
@@ -54,7 +55,7 @@ class IsolatedRule:
     """For each case that sets a value, the fact that it changes and, for a resource list, the key."""
     is_detail: bool
     """Whether the decision can do without the rule."""
-    values: Mapping[int, _Source] = field(default_factory=dict)
+    values: Mapping[int, _Source] = msgspec.field(default_factory=dict)
     """In a rule that checks for variables, the values that each case sets or passes on."""
 
     def add_steps(self, environment: Environment, steps_of: Any, agenda: list[Any]) -> None:

@@ -3,18 +3,17 @@
 import os
 import re
 from collections.abc import Container
-from dataclasses import dataclass
 from itertools import count
 from pathlib import Path
 from typing import Final
 
 from podlaw.engine.errors import Place
+from podlaw.engine.values.records import Record
 
 EXTENDS: Final = re.compile(rb"""^extends:[ \t]+["']?([a-z][a-z0-9-]*|[./][^<>=#"'\n]*)""", re.MULTILINE)
 
 
-@dataclass(frozen=True, slots=True)
-class Extends:
+class Extends(Record, frozen=True):
     """The name of the shipped policy or the path of a folder, as it is written."""
 
     target: str

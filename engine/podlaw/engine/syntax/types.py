@@ -1,14 +1,14 @@
 """The types of the rule language."""
 
 from collections.abc import Collection
-from dataclasses import dataclass
+
+from podlaw.engine.values.records import Record
 
 MAX_LISTS = 4
 """How deeply lists can be nested in a declared type."""
 
 
-@dataclass(frozen=True, slots=True)
-class Type:
+class Type(Record, frozen=True):
     """A basic type, a list, a map, or a kind of fact, such as ``Container``.
 
     A list has the type of its elements in ``of``, and a map that of its values in ``entry``. For a kind of fact,

@@ -5,18 +5,19 @@ The text may come from anybody. So the reader keeps its own stack instead of rec
 """
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, field
 from typing import Any, ClassVar, Final, NamedTuple
 
+import msgspec
 import yaml
+
+from podlaw.engine.values.records import Record
 
 MERGE: Final = "<<"
 TAG: Final = "tag:yaml.org,2002:"
 _SPLIT_HINT: Final = "split it into several files"
 
 
-@dataclass(frozen=True, slots=True)
-class Limits:
+class Limits(Record, frozen=True):
     """The limits of one text: bytes, values, values that aliases add, documents, and levels of nesting."""
 
     size: int
@@ -76,8 +77,7 @@ def _deep_copy(value: Any) -> Any:
     return value
 
 
-@dataclass(slots=True)
-class _OpenCollection:
+class _OpenCollection(msgspec.Struct):
     """A list or mapping whose end has not been read yet."""
 
     start: Any
@@ -91,7 +91,7 @@ class _OpenCollection:
     """The text of ``key``; None for a merge key."""
     height: int = 1
     """Its levels of nesting so far."""
-    merged: set[str] = field(default_factory=set)
+    merged: set[str] = msgspec.field(default_factory=set)
     """The keys that only merge keys have set. To set one of them again is no repetition."""
 
 

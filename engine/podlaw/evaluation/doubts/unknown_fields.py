@@ -6,7 +6,7 @@ corrected, a LimitRange may do so too.
 
 from collections.abc import Iterator
 from functools import cache
-from itertools import islice
+from itertools import count, islice
 from typing import Any, Final
 
 import msgspec
@@ -25,6 +25,9 @@ from podlaw.v1 import policy_pb2 as pb
 
 _MAX_FIELDS: Final = 100
 """The search stops here, so the last field stands for all that may follow."""
+_SEARCHED_PODS: Final = 50
+"""Building the types for msgspec takes as long as searching this many Pods, so a short run does without them."""
+_pod_numbers = count()
 
 
 def check_pod(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
@@ -50,6 +53,8 @@ def check_pod(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
 
 def _is_regular(pod: Any) -> bool:
     """Whether a Pod certainly has no unknown field. Every call asks this, and msgspec is much quicker than a search."""
+    if next(_pod_numbers) < _SEARCHED_PODS:
+        return False
     try:
         msgspec.convert(pod, _build_struct("Pod"))
     except msgspec.ValidationError:

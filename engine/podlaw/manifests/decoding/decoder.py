@@ -12,7 +12,6 @@ import json
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any, Final, NamedTuple
 
@@ -31,6 +30,7 @@ from podlaw.engine.syntax.yaml_reader import (
     events,
     mark_at,
 )
+from podlaw.engine.values.records import Record
 from podlaw.manifests.decoding.least_counts import JSON_STRING, check_counts
 from podlaw.manifests.decoding.scalars import Scalar, json_value, key_text, number, plain, tagged
 from podlaw.manifests.files.compressed_files import compression_of
@@ -88,8 +88,7 @@ class DuplicateKey(NamedTuple):
         return f"the key {self.name!r} appears twice in one mapping; the last one counts"
 
 
-@dataclass(frozen=True, slots=True)
-class Document:
+class Document(Record, frozen=True):
     """One document of a manifest: its value, the line it begins at, and the keys that it repeats."""
 
     value: Any

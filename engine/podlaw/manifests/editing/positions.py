@@ -7,11 +7,11 @@
 import json
 import re
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 from itertools import takewhile
 from typing import Any, Final, NamedTuple
 
 from podlaw.engine.syntax.yaml_reader import Limits
+from podlaw.engine.values.records import Record
 from podlaw.manifests.decoding.decoder import (
     REQUEST,
     JsonReader,
@@ -36,8 +36,7 @@ class Position(NamedTuple):
     column: int
 
 
-@dataclass(frozen=True, slots=True)
-class Found:
+class Found(Record, frozen=True):
     """The positions of a field's key and value; an alias or a merge key can take the value from elsewhere.
 
     ``path`` is the part of the requested path that exists. An item of a list has no key, so ``key`` equals ``value``.

@@ -3,7 +3,6 @@
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from fnmatch import fnmatchcase, translate
 from functools import cache, cached_property, lru_cache
 from pathlib import Path
@@ -15,6 +14,7 @@ from podlaw.engine import Policy
 from podlaw.engine.cache import Cache
 from podlaw.engine.caching.keys import kinds_key
 from podlaw.engine.syntax.rule_files import shipped_folder
+from podlaw.engine.values.records import Record
 from podlaw.engine.values.versions import version_number
 from podlaw.engine.values.wording import closest
 from podlaw.manifests.json_path import Steps, at, set_nested, steps_of, text_at
@@ -28,8 +28,7 @@ def group_of(api_version: str) -> str:
     return api_version.rpartition("/")[0]
 
 
-@dataclass(frozen=True, slots=True)
-class ObjectKind:
+class ObjectKind(Record, frozen=True):
     """One entry of the table; ``kinds.schema.json`` describes the keys of ``entry``."""
 
     name: str

@@ -9,9 +9,9 @@ The comment at the top of rules/kinds.yaml explains all keys.
 
 import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from typing import Any, Final
 
+from podlaw.engine.values.records import Record
 from podlaw.manifests.json_path import (
     ShapeError,
     Steps,
@@ -34,8 +34,7 @@ _ABSENT: Final = str(None)
 _WHOLE_NUMBER: Final = re.compile(r"(-?[0-9]{1,19})(?:\.0*)?")
 
 
-@dataclass(frozen=True, slots=True)
-class PodGroup:
+class PodGroup(Record, frozen=True):
     """The Pods of one template.
 
     ``entry`` is its entry in the table of kinds, and ``value`` is where the paths in that entry begin. That is the

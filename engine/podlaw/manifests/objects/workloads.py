@@ -19,10 +19,13 @@ An ephemeral volume ``tmp`` of the same Pod gives the claim ``web-0-tmp``.
 """
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from typing import Any, Final
 
+import msgspec
+
 from podlaw.engine.syntax.api_fields import fields_of
+from podlaw.engine.values.records import Record
 from podlaw.manifests.json_path import ShapeError, at, changed, checked_at, object_at, objects_at, text_at
 from podlaw.manifests.objects.kinds import Kinds, ObjectKind, shipped_kinds
 from podlaw.manifests.objects.names import UNSCHEDULED
@@ -38,8 +41,7 @@ _BATCH: Final = "batch.kubernetes.io/"
 _NO_UID: Final = "00000000-0000-0000-0000-000000000000"
 
 
-@dataclass(frozen=True, slots=True)
-class Controlled:
+class Controlled(Record, frozen=True):
     """The names, labels, annotations and owner that a controller sets in the first Pod that it creates.
 
     ``names`` contains ``name`` and ``generateName``; ``owner`` is an API version, a kind and a name.
@@ -47,8 +49,8 @@ class Controlled:
 
     names: dict[str, str]
     owner: tuple[str, str, str]
-    labels: dict[str, str] = field(default_factory=dict)
-    annotations: dict[str, str] = field(default_factory=dict)
+    labels: dict[str, str] = msgspec.field(default_factory=dict)
+    annotations: dict[str, str] = msgspec.field(default_factory=dict)
 
 
 def subjects_of(given: Subject, kinds: Kinds | None = None) -> Iterator[Subject]:

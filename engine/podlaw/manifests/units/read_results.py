@@ -1,10 +1,11 @@
 """Where a value was found in a file, and what reading it has given."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from itertools import pairwise
 from typing import Any, NamedTuple
 
+from podlaw.engine.values.records import Record
 from podlaw.manifests.decoding.read_error import ReadError
 from podlaw.manifests.json_path import Steps, text_at
 from podlaw.manifests.problems.missing_constraints import MissingConstraints
@@ -39,8 +40,7 @@ class ReadResult(NamedTuple):
     has_guessed_namespace: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Place:
+class Place(Record, frozen=True):
     """The place of an object: its file, the line of its document, and the path to it from the list of documents."""
 
     source: Source

@@ -29,7 +29,7 @@ _OTHER_ADMISSION_INPUTS: Final = frozenset({"limitRanges", "resourceQuotas", "ti
 _OPERATIONS: Final = {"CREATE": pb.OPERATION_CREATE, "UPDATE": pb.OPERATION_UPDATE, "BIND": pb.OPERATION_BIND}
 
 
-class CheckAsNewRequest(Request):
+class CheckAsNewRequest(Request, frozen=True):
     """A request whose message sets ``check_as_new``. The service takes that step, so the engine has no such field."""
 
 

@@ -5,9 +5,10 @@ An object has several *definitions* if the input contains it more than once.
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Final
+
+import msgspec
 
 from podlaw.cli.output.weights import is_open
 from podlaw.engine.verdict import Outcome
@@ -30,21 +31,20 @@ class Caveat(StrEnum):
     PARTLY_CHECKED = "checked only in part"
 
 
-@dataclass(slots=True)
-class Tally:
+class Tally(msgspec.Struct):
     """Counts each object once, with the worst outcome of its definitions, Pods and claims."""
 
-    objects: Counter[Outcome] = field(default_factory=Counter)
+    objects: Counter[Outcome] = msgspec.field(default_factory=Counter)
     """Workloads and claims, and anything else but constraints that is rejected or not checked."""
-    constraints: Counter[tuple[str, Outcome]] = field(default_factory=Counter)
+    constraints: Counter[tuple[str, Outcome]] = msgspec.field(default_factory=Counter)
     """The LimitRanges and ResourceQuotas that are rejected or not checked, by kind and outcome."""
     claims: int = 0
     """How many of the admitted ``objects`` are claims."""
-    caveats: Counter[Caveat] = field(default_factory=Counter)
+    caveats: Counter[Caveat] = msgspec.field(default_factory=Counter)
     """The admitted workloads and claims that have a caveat."""
-    other_caveats: Counter[Caveat] = field(default_factory=Counter)
+    other_caveats: Counter[Caveat] = msgspec.field(default_factory=Counter)
     """All other admitted objects that have one."""
-    classes: Counter[str] = field(default_factory=Counter)
+    classes: Counter[str] = msgspec.field(default_factory=Counter)
     """The admitted Pod templates, by QoS class."""
     has_failure: bool = False
     """Whether one of the objects fails the run."""

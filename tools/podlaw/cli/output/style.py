@@ -8,10 +8,10 @@ import shutil
 import sys
 import textwrap
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 from typing import Final, TextIO
 
 from podlaw.cli.output.text import printable
+from podlaw.engine.values.records import Record
 
 PIPED_WIDTH: Final = 80
 MAX_WIDTH: Final = 120
@@ -22,8 +22,7 @@ _LETTERS: Final = {"refused": "x", "admitted": "+", "warning": "!", "error": "?"
 _COLOURS: Final = {"refused": "31", "admitted": "32", "warning": "33", "error": "33", "bold": "1", "dim": "2"}
 
 
-@dataclass(frozen=True, slots=True)
-class Style:
+class Style(Record, frozen=True):
     """The line width, and whether the output supports colours and non-ASCII signs."""
 
     width: int = PIPED_WIDTH

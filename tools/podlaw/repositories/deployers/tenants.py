@@ -5,11 +5,11 @@ A unit's name is usually its path. ``web/prod`` and ``api/prod`` can run side by
 """
 
 import re
-from dataclasses import dataclass
 from itertools import chain
 from pathlib import PurePosixPath
 from typing import Any, Final
 
+from podlaw.engine.values.records import Record
 from podlaw.manifests.reach.clusters import are_apart
 from podlaw.manifests.reach.folder_names import differ_in_environment
 from podlaw.manifests.units.contents import Documents
@@ -18,8 +18,7 @@ from podlaw.manifests.units.subjects import LIMITING, QUOTA, ObjectKey, is_from_
 _EXAMPLE: Final = re.compile(r"(.*/)?((examples|samples)/[^/]+|(example|sample)s?(?=/|$))")
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Tenant:
+class Tenant(Record, frozen=True, eq=False):
     """A unit in one namespace."""
 
     unit: Documents
