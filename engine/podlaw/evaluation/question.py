@@ -36,15 +36,12 @@ def _run_rules(call: Call) -> pb.EvaluateResponse:
     verdict = placed.evaluate(policy, request, call.is_cancelled)
 
     response = pb.EvaluateResponse()
-    if not message.limit_ranges or "limitRanges" in request.inputs:
+    if message.limit_ranges and "limitRanges" not in request.inputs:
+        # These rules do not see the LimitRanges, so the rejections of admission become their warnings.
+        write_verdict(replace(verdict, findings=(*verdict.findings, *placed.rejections)), message, response.verdict)
+    else:
         write_verdict(verdict, message, response.verdict)
         add_advice(call, request, verdict, response)
-    else:
-        # These rules do not see the LimitRanges, so the rejections of admission become their warnings.
-        message = pb.EvaluateRequest()
-        message.CopyFrom(call.message)
-        message.ClearField("limit_ranges")
-        write_verdict(replace(verdict, findings=(*verdict.findings, *placed.rejections)), message, response.verdict)
 
     if placed.admission is not None:
         call.admission = Admission(admission, placed.admission)

@@ -7,8 +7,8 @@ a wrong answer. Such a rule is therefore silenced, and the response says to send
 
 from collections.abc import Iterator, Mapping, Sequence, Set
 from copy import deepcopy
+from functools import lru_cache
 from typing import Any, Final, NamedTuple
-from weakref import WeakKeyDictionary
 
 from podlaw.core.v1 import core_pb2 as core
 from podlaw.engine import Policy, Request
@@ -92,40 +92,38 @@ class _LostFact(NamedTuple):
     parents: tuple[FieldName, ...]
 
 
-_can_lose_fields: Final[WeakKeyDictionary[Policy, bool]] = WeakKeyDictionary()
-_lost_reads_by_policy: Final[WeakKeyDictionary[Policy, list[LostRead]]] = WeakKeyDictionary()
-
-
 def find_lost_reads(message: pb.EvaluateRequest, request: Request, policy: Policy) -> Sequence[LostRead]:
     """Return the uses of fields that the typed objects of a request cannot carry."""
-    can_lose_fields = _can_lose_fields.get(policy)
-    if can_lose_fields is None:
-        schemas = [rules.outline.fact_schema for rules in (policy, policy.parts.get("node")) if rules]
-        can_lose_fields = any(list_lost_facts(schema, name) for schema in schemas for name in MESSAGES)
-        _can_lose_fields[policy] = can_lose_fields
     # The search for the rules takes long, and callers who send text never need it.
-    if not can_lose_fields or request.question or not typed_inputs(message):
+    if not _can_lose_fields(policy) or request.question or not typed_inputs(message):
         return ()
     return [read for read in _list_candidates(policy) if _applies(read, message, request)]
 
 
 def find_logged_lost_reads(policy: Policy, inputs: Mapping[str, Any], typed: Sequence[str]) -> list[LostRead]:
     """Like :func:`find_lost_reads`, for the admission of a new object whose call is logged with ``typed`` inputs."""
+    if not typed:
+        return []
     lost_reads = []
-    for read in _list_candidates(policy) if typed else ():
+    for read in _list_candidates(policy):
         is_set = read.path == _NOMINATION and at(inputs.get(read.input), steps_of(read.path)) is not None
         if read.input in typed and "CREATE" in (read.operations or ()) and not is_set:
             lost_reads.append(read)
     return lost_reads
 
 
+@lru_cache(16)
+def _can_lose_fields(policy: Policy) -> bool:
+    schemas = [rules.outline.fact_schema for rules in (policy, policy.parts.get("node")) if rules]
+    return any(list_lost_facts(schema, name) for schema in schemas for name in MESSAGES)
+
+
+@lru_cache(16)
 def _list_candidates(policy: Policy) -> list[LostRead]:
-    if policy not in _lost_reads_by_policy:
-        candidates = list(_find_lost_reads_in(policy, is_admission=True))
-        if node_policy := policy.parts.get("node"):
-            candidates += _find_lost_reads_in(node_policy, is_admission=False)
-        _lost_reads_by_policy[policy] = candidates
-    return _lost_reads_by_policy[policy]
+    candidates = list(_find_lost_reads_in(policy, is_admission=True))
+    if node_policy := policy.parts.get("node"):
+        candidates += _find_lost_reads_in(node_policy, is_admission=False)
+    return candidates
 
 
 def check_typed_objects(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:

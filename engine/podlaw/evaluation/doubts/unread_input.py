@@ -4,7 +4,7 @@ One example is ``init_containers`` for ``initContainers``, as Kubernetes' Python
 """
 
 from collections.abc import Iterator, Sequence
-from functools import partial
+from functools import lru_cache, partial
 from itertools import islice
 from typing import Any, Final
 
@@ -14,7 +14,7 @@ from podlaw.engine.runtime.kept import derived
 from podlaw.engine.verdict import new_warning
 from podlaw.evaluation.doubts.withdrawal import Claim, Doubt
 from podlaw.evaluation.state import Call, UnreadInput
-from podlaw.manifests.decoding.plain_json import encode
+from podlaw.manifests.decoding.plain_json import decode, encode
 from podlaw.manifests.files.kubelet_files import unread_thresholds
 from podlaw.manifests.json_path import path_text, text_at
 from podlaw.manifests.objects.kinds import shipped_kinds
@@ -37,13 +37,7 @@ from podlaw.v1 import policy_pb2 as pb
 
 NOT_READ: Final = "node-state/not-read"
 
-_MAX_CACHED: Final = 256
 _MAX_CACHED_BYTES: Final = 4096
-_known_correct: dict[int, Any] = {}
-"""Small objects that have no misspelling, by ``id``: ``read_limit`` decodes equal manifests to the same object.
-
-Holding each object keeps Python from reusing its ``id``.
-"""
 
 
 def find_unread_input(request: Request, policy: Policy, skipped: Sequence[Skipped] = ()) -> UnreadInput | None:
@@ -56,10 +50,18 @@ def find_unread_input(request: Request, policy: Policy, skipped: Sequence[Skippe
     if field := snake_case_field(objects, policy, is_on_node=is_on_node):
         return UnreadInput(f"{proto_path(field.path, skipped)} {field.reason}", field)
     for name, kind in CONSTRAINT_KINDS.items():
-        for value in inputs.get(name, ()):
-            if id(value) not in _known_correct and (reason := _find_misspelling(kind, value)):
+        for value in objects.get(name, ()):
+            data = encode(value)
+            is_small = len(data) <= _MAX_CACHED_BYTES
+            reason = _recall_misspelling(kind, data) if is_small else _find_misspelling(kind, value)
+            if reason:
                 return UnreadInput(reason)
     return None
+
+
+@lru_cache(256)
+def _recall_misspelling(kind: str, data: bytes) -> str:
+    return _find_misspelling(kind, decode(data))
 
 
 def _find_misspelling(kind: str, value: Any) -> str:
@@ -72,11 +74,6 @@ def _find_misspelling(kind: str, value: Any) -> str:
     constraints = {key: inner for key, inner in value.items() if key not in ("metadata", "status")}
     if entry and (missing := misspelt_constraint(title, "", islice(misspellings(entry, constraints), 1))):
         return f"{missing.reason}; {ADVICE}" if is_from_to_dict(value) else missing.reason
-
-    if len(_known_correct) >= _MAX_CACHED:
-        _known_correct.clear()
-    if len(encode(value)) <= _MAX_CACHED_BYTES:
-        _known_correct[id(value)] = value
     return ""
 
 

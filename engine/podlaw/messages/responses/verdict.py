@@ -149,8 +149,8 @@ def _add_objects(message: pb.Verdict, verdict: Verdict, asked_message: pb.Evalua
             message.json_patch = patch_of(getattr(asked_message, name), uncopied(verdict.patches, path))
         return
 
-    # Without a Pod or claim, the LimitRanges themselves are returned.
-    if asked_message.limit_ranges and wants("object"):
+    # Without a Pod or claim, the LimitRanges themselves are returned, if the rules have seen them.
+    if asked_message.limit_ranges and wants("object") and "limitRanges" in verdict.objects:
         pairs = zip(asked_message.limit_ranges, verdict.objects["limitRanges"], strict=True)
         message.limit_ranges.extend(encode_like(sent, value) for sent, value in pairs)
 
