@@ -1,7 +1,5 @@
 """The call ``Evaluate``. The service, the library, the commands, replays and audits all enter here."""
 
-from collections.abc import Iterator
-
 from podlaw.analysis.handover import IsCancelled
 from podlaw.engine import Policy, RequestError
 from podlaw.engine.inspection import reads_time
@@ -52,15 +50,12 @@ def evaluate(
 
 def _reads_time(message: pb.EvaluateRequest, policy: Policy) -> bool:
     version = message.kubernetes or message.control_plane
+    operation = "UPDATE" if message.operation == pb.OPERATION_UPDATE else "CREATE"
+    if message.subresource:
+        operation += f"/{message.subresource}"
     try:
-        return any(reads_time(policy, version, name, message.question) for name in _operations(message, policy))
+        if reads_time(policy, version, operation, message.question):
+            return True
+        return policy.outline.has_house_rules and checks_as_new(message) and reads_time(policy, version, "CREATE", "")
     except RequestError:
         return True  # the steps report the error, or find the nearest version
-
-
-def _operations(message: pb.EvaluateRequest, policy: Policy) -> Iterator[str]:
-    """Yield the operations whose rules answer a request."""
-    operation = "UPDATE" if message.operation == pb.OPERATION_UPDATE else "CREATE"
-    yield f"{operation}/{message.subresource}" if message.subresource else operation
-    if checks_as_new(message) and policy.outline.has_house_rules:
-        yield "CREATE"

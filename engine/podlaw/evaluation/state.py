@@ -1,12 +1,13 @@
 """What the steps of a call pass on to each other, and to the checks."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Final, NamedTuple
 
 from podlaw.analysis.handover import IsCancelled, PlacedPod
 from podlaw.engine import Policy, Request
 from podlaw.engine.verdict import Verdict
+from podlaw.manifests.problems.misspellings import Misspelling
 from podlaw.messages.requests.cluster_versions import DEFAULT_VERSIONS, ClusterVersions
 from podlaw.messages.requests.constraints import Skipped
 from podlaw.messages.requests.node_objects import NodeObjects
@@ -60,6 +61,7 @@ class Call:
     skipped: list[Skipped] = field(default_factory=list)
     versions: ClusterVersions = DEFAULT_VERSIONS
     injector_signs: InjectorSigns | None = None
+    unknown_fields: Sequence[Misspelling] = ()
     unread: UnreadInput | None = None
 
     # Only while the rules run; step 5 may follow an answer from the cache:

@@ -11,6 +11,7 @@ from typing import Any, Final
 
 import msgspec
 
+from podlaw.engine import Request
 from podlaw.engine.syntax.api_fields import field_tree, fields_of
 from podlaw.engine.syntax.types import innermost
 from podlaw.evaluation.doubts.withdrawal import Claim, Doubt
@@ -18,7 +19,7 @@ from podlaw.evaluation.state import Call
 from podlaw.manifests.json_path import at, path_text
 from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.manifests.objects.stored_pods import is_stored
-from podlaw.manifests.problems.misspellings import find_unknown_fields
+from podlaw.manifests.problems.misspellings import Misspelling, find_unknown_fields
 from podlaw.manifests.units.state import NOT_CHECKED
 from podlaw.messages.responses.outcome import CAUSE, warning_message
 from podlaw.v1 import policy_pb2 as pb
@@ -30,12 +31,20 @@ _SEARCHED_PODS: Final = 50
 _pod_numbers = count()
 
 
+def list_unknown_fields(request: Request) -> list[Misspelling]:
+    """Return the fields of the Pod that Kubernetes does not have; none for a single question."""
+    pod = request.inputs.get("pod")
+    if pod is None or request.question or _is_regular(pod):
+        return []
+    return list(islice(find_unknown_fields(pod, field_tree("Pod")), _MAX_FIELDS))
+
+
 def check_pod(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
     """Yield a warning for each unknown field that no rule has reported, and a doubt for each that can hide amounts."""
-    pod: Any = call.request.inputs.get("pod")
-    if pod is None or _is_regular(pod) or (call.unread and call.unread.field):
+    if call.unread and call.unread.field:
         return
-    for number, unknown in enumerate(islice(find_unknown_fields(pod, field_tree("Pod")), _MAX_FIELDS), 1):
+    pod: Any = call.request.inputs.get("pod")
+    for number, unknown in enumerate(call.unknown_fields, 1):
         value = at(pod, unknown.path)
         if value is None and number < _MAX_FIELDS:
             continue

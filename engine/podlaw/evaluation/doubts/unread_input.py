@@ -3,12 +3,12 @@
 One example is ``init_containers`` for ``initContainers``, as Kubernetes' Python client names the field.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from functools import lru_cache, partial
 from itertools import islice
 from typing import Any, Final
 
-from podlaw.engine import Policy, Request
+from podlaw.engine import Request
 from podlaw.engine.input_adapter import NOT_CHECKED
 from podlaw.engine.runtime.kept import derived
 from podlaw.engine.verdict import new_warning
@@ -21,7 +21,7 @@ from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.manifests.problems.missing_constraints import misspelt_constraint
 from podlaw.manifests.problems.misspellings import UNKNOWN_FIELD, misspellings
 from podlaw.manifests.problems.node_spelling import find_misspelt_field
-from podlaw.messages.requests.constraints import CONSTRAINT_KINDS, Skipped
+from podlaw.messages.requests.constraints import CONSTRAINT_KINDS
 from podlaw.messages.requests.request import admission_inputs, proto_path
 from podlaw.messages.requests.snake_case import (
     ADVICE,
@@ -40,15 +40,16 @@ NOT_READ: Final = "node-state/not-read"
 _MAX_CACHED_BYTES: Final = 4096
 
 
-def find_unread_input(request: Request, policy: Policy, skipped: Sequence[Skipped] = ()) -> UnreadInput | None:
+def find_unread_input(call: Call, request: Request) -> UnreadInput | None:
     """Return what the rules of admission overlook in a request, if anything."""
     if request.question:
         return None
-    inputs = request.inputs
-    is_on_node = "nodePods" in inputs
-    objects = admission_inputs(inputs) if is_on_node else inputs
-    if field := snake_case_field(objects, policy, is_on_node=is_on_node):
-        return UnreadInput(f"{proto_path(field.path, skipped)} {field.reason}", field)
+    objects = admission_inputs(request.inputs)
+    if not call.unknown_fields:  # a field in snake case would be among them
+        objects.pop("pod", None)
+    if field := snake_case_field(objects, call.policy, is_on_node="nodePods" in request.inputs):
+        return UnreadInput(f"{proto_path(field.path, call.skipped)} {field.reason}", field)
+
     for name, kind in CONSTRAINT_KINDS.items():
         for value in objects.get(name, ()):
             data = encode(value)

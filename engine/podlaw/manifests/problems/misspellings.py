@@ -87,7 +87,9 @@ def find_unknown_fields(value: Any, fields: Any, path: Steps = ()) -> Iterator[M
         return
 
     if isinstance(value, list):
-        for index, item in enumerate(value):
+        # No field is a list of lists, which could be nested to any depth.
+        objects = ((index, item) for index, item in enumerate(value) if isinstance(item, dict))
+        for index, item in objects:
             yield from find_unknown_fields(item, fields, (*path, index))
     elif isinstance(value, dict):
         for key in value:

@@ -60,6 +60,6 @@ def shown(value: Any) -> Any:
         return str(value).lower()
     if isinstance(value, (list, tuple)):
         return [*map(shown, value)]
-    if isinstance(value, Mapping):
-        return {name: shown(inner) for name, inner in value.items()}
+    if isinstance(value, (dict, Mapping)):  # the first test is faster
+        return {name: inner if type(inner) is str else shown(inner) for name, inner in value.items()}
     return str(value)
