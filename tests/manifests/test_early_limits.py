@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from podlaw.manifests import documents
-from podlaw.manifests.decoding import decoder
+from podlaw.manifests.decoding import decoder, least_counts
 from podlaw.manifests.decoding.decoder import ManifestError, decode_all
 from podlaw.manifests.decoding.least_counts import JSON_STRING
 from tests.builders import container, limit_range, manifest, pod
@@ -74,6 +74,48 @@ def test_a_file_past_a_limit(text, message):
 )
 def test_a_file_within_the_limits(text):
     assert len(list(decode_all((text + PADDING).encode(), LIMITS))) == 1
+
+
+def nested(levels):
+    """Return mappings or lists with so many levels, in each way to write them."""
+    return [
+        pytest.param("[" * levels + "]" * levels, id="brackets"),
+        pytest.param("{a: " * levels + "1" + "}" * levels, id="braces"),
+        pytest.param('{"a":' * levels + "1" + "}" * levels, id="JSON"),
+        pytest.param("- " * levels + "1", id="dashes"),
+        pytest.param("".join(f"{' ' * level}a:\n" for level in range(levels)), id="indented keys"),
+        pytest.param("".join(f"{' ' * level}-\n" for level in range(levels)), id="indented dashes"),
+    ]
+
+
+@pytest.mark.usefixtures("nothing_is_parsed")
+@pytest.mark.parametrize("text", nested(101))
+def test_a_file_that_is_nested_too_deeply(text):
+    with pytest.raises(ManifestError, match=r"is nested deeper than 100 levels \(line 3,"):
+        list(decode_all(f"a: 1\n---\n{text}{PADDING}".encode(), documents.FILE))
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "text",
+    [
+        *nested(100),
+        pytest.param("a: '" + "[" * 200 + "'", id="brackets in quotes"),
+        pytest.param("a: |\n" + "".join(f"{' ' * level}a:\n" for level in range(1, 200)), id="keys in a text"),
+        pytest.param("[" + "[]," * 200 + "]", id="lists side by side"),
+    ],
+)
+def test_a_file_that_is_not_nested_too_deeply(text):
+    assert len(list(decode_all((text + PADDING).encode(), documents.FILE))) == 1
+
+
+def test_an_audit_counts_a_large_file_once(podlaw, tmp_path, monkeypatch):
+    counted = []
+    monkeypatch.setattr(least_counts, "_count_entries", lambda structure: counted.append(1) or 4_000_000)
+    (tmp_path / "large.yaml").write_text(f"kind: ConfigMap{PADDING}data: {{}}")
+    ran = podlaw("audit", "-f", tmp_path / "large.yaml")
+    assert "holds more than 4000000 values" in ran.out
+    assert len(counted) == 1
 
 
 @pytest.mark.long

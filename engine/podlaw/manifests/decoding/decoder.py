@@ -31,7 +31,7 @@ from podlaw.engine.syntax.yaml_reader import (
     mark_at,
 )
 from podlaw.engine.values.records import Record
-from podlaw.manifests.decoding.least_counts import JSON_STRING, check_counts
+from podlaw.manifests.decoding.least_counts import JSON_STRING, find_excess
 from podlaw.manifests.decoding.scalars import Scalar, json_value, key_text, number, plain, tagged
 from podlaw.manifests.files.compressed_files import compression_of
 from podlaw.manifests.files.dumps import advise_on_size, without_logs
@@ -127,8 +127,9 @@ def decode_all(data: bytes, limits: Limits = REQUEST) -> Iterator[Document]:
     """Yield the documents in a file, except empty ones; raise :class:`ManifestError`."""
     with manifest_errors():
         text = text_of(data, limits)
-        if len(text) > REQUEST.size:  # a smaller one is parsed quickly, and its error gets a line
-            check_counts(text, limits)
+        # A smaller text is parsed quickly, and its error gets a line.
+        if len(text) > REQUEST.size and (error := find_excess(text, limits)):
+            raise error
         yield from _decode_text(text, limits, is_strict=False)
 
 

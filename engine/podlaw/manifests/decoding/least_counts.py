@@ -5,13 +5,14 @@ A count can be too low, so the parser and the reader enforce the same limits aga
 
 import re
 from contextlib import suppress
+from functools import lru_cache
 from typing import Final
 
 import msgspec
 
-from podlaw.engine.syntax.yaml_reader import Limits, TooLarge
+from podlaw.engine.syntax.yaml_reader import FileError, Limits, TooDeep, TooLarge, mark_at
 
-JSON_STRING: Final = r'"(?>(?:[^"\\]++|\\.){1,1000})*"?'
+JSON_STRING: Final = r'"[^"\\]*+(?>(?:\\.[^"\\]*+){1,1000})*"?'
 """The pattern of a string. An unterminated one matches up to the end of the text, without backtracking.
 
 Python remembers each repetition until an atomic group ends, so the bound saves memory in a string with many escapes.
@@ -25,9 +26,9 @@ _YAML_TEXT: Final = (
     # A block of text. If it states its indentation, its first line can be indented more than the others.
     | [|>] [-+]?+ (\d)? [-+]?+ (?: [ ]++ \# [^\n]*+ )? \s*? \n ((?(1) [ ] | [ ]++ )) [^\n]*+
       (?> (?: \n\2 [^\n]*+ | \n[ \r]*+(?=\n) ){1,1000} )*
-    # A text without quotes that is long or has punctuation, up to the next colon of a key, item or comment.
-    | (?<=[:-][ ]) (?! [\s"'\[{\#|>&!*] | -\s ) (?= [^\n]{60} | [^-,\[{"'|>\n]*+ [^\n] )
-      (?> (?: [^:\#\n]++ | :(?!\s) | \#(?<!\s\#) | \n(?![ ]*+[-"']) ){1,1000} )*
+    # A text without quotes, up to the next colon of a key, item or comment.
+    | (?<=[:-][ ]) (?! [\s"'\[{\#|>&!*] | -\s ) [^:\#\n]*+
+      (?> (?: (?: :(?!\s) | \#(?<!\s\#) | \n(?![ ]*+[-"']) ) [^:\#\n]*+ ){1,1000} )*
     """
 )
 _MARKER: Final = re.compile(r"\n---(?=\s)")
@@ -35,6 +36,13 @@ _JSON_START: Final = re.compile(r'\s*\{\s*"')
 _NO_ENTRY: Final = re.compile(r"[\[{,]\s*+[\]}]")
 _NO_ITEM: Final = re.compile(r"[\[,](?:\s*+[\]}]|[^,\[\]{}:]*+:)")
 """A bracket or comma that the end of a collection follows, or a key."""
+
+_NESTINGS: Final = (
+    r"[\[{](?:[^\[\]{}]*+[\[{]){%d}",
+    r"- (?: *+- ){%d}",
+    r"\n(?:( *+)[^\n]*+(?<=[:-])\n(?=\1 )){%d}[^\n]*[:-]\s",
+)
+"""A level with so many more in it: opening brackets, dashes in one line, and lines that are indented ever more."""
 
 _OBJECT: Final = re.compile(rb"""\n(?:--- +)?(?:["']?|\{.{0,100}?\b)apiVersion["']? ?:\s*["']?\w""", re.DOTALL)
 _LIST_KIND: Final = re.compile(rb'kind"? ?: ?"?\w*List\b')
@@ -46,18 +54,25 @@ class _JsonList(msgspec.Struct):
     items: list[msgspec.Raw]
 
 
-def check_counts(text: str, limits: Limits) -> None:
-    """Raise :class:`TooLarge` if a text has too many documents or values. In YAML, keys count as values."""
+@lru_cache(maxsize=1)  # an audit reads each file twice
+def find_excess(text: str, limits: Limits) -> FileError | None:
+    """Return the error if a text has too many documents, values or levels. In YAML, keys count as values."""
     first_line = re.search(r"(?m)^[^\s#%]", text)  # it begins a document, with or without `---`
     documents = 1 + len(_MARKER.findall(text, first_line.end() if first_line else 0))
     if max(documents, 1 + text.count("}\n{")) > limits.documents:  # documents in JSON need no marker
-        raise TooLarge(f"holds more than {limits.documents} documents: split it into several files")
+        return TooLarge(f"holds more than {limits.documents} documents: split it into several files")
 
     is_json = documents == 1 and _JSON_START.match(text)
     structure = re.sub(JSON_STRING if is_json else _YAML_TEXT, "x", text, flags=re.VERBOSE | re.DOTALL)
     nested = max(_count_entries(structure), 0 if is_json else _count_yaml_nodes(structure))
     if documents + nested > limits.nodes:
-        raise TooLarge(f"holds more than {limits.nodes} values: split it into several files")
+        return TooLarge(f"holds more than {limits.nodes} values: split it into several files")
+
+    for nesting in _NESTINGS:
+        too_deep = re.compile(nesting % limits.depth)
+        if too_deep.search(structure) and (place := too_deep.search(text)):
+            return TooDeep(f"is nested deeper than {limits.depth} levels", mark_at(text, place.start() + 1))
+    return None
 
 
 def _count_entries(structure: str) -> int:

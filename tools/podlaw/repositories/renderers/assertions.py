@@ -13,7 +13,7 @@ from podlaw.repositories.inputs.files import documents_in, real
 
 _ASSERTION_NAME: Final = re.compile(r"[0-9]+-(assert|errors?)\b.*")
 """How the test tools KUTTL and Chainsaw name a file with an assertion."""
-_TEST_API_GROUP: Final = re.compile(rb"chainsaw\.kyverno\.io/|kuttl\.dev/")
+_TEST_API_GROUPS: Final = (b"chainsaw.kyverno.io/", b"kuttl.dev/")
 _STATUS: Final = re.compile(rb"^status:", re.MULTILINE)
 _ASSERTING_OPERATIONS: Final = ("assert", "error")
 _TEST_DATA: Final = re.compile(
@@ -42,7 +42,7 @@ def _asserted_by_tests(sources: Sequence[Source]) -> set[Path]:
     """Return the files that the steps of tests wait for, and that none applies."""
     asserted: set[Path] = set()
     applied: set[Path] = set()
-    tests = (source for source in sources if _TEST_API_GROUP.search(source.data))
+    tests = (source for source in sources if any(group in source.data for group in _TEST_API_GROUPS))
     for test in tests:
         documents = [document.value for document in documents_in(test.data)]
         for operation, pattern in _named_files(documents, ""):
