@@ -8,6 +8,7 @@ import socket
 import ssl
 import subprocess
 import sys
+import time
 from contextlib import ExitStack, asynccontextmanager
 from urllib.parse import urlsplit
 
@@ -18,6 +19,8 @@ from podlaw.cli.main import main
 from podlaw.http_api.connection import MAX_CONNECTIONS
 from podlaw.http_api.process import Web
 from podlaw.server.access import Access
+from podlaw.server.calls import Limits
+from podlaw.server.jobs import JobResult
 from podlaw.server.process import ListenError, Server, Settings
 from tests.clock import HOUR
 from tests.http_api.asking import REFUSED, call, get
@@ -219,3 +222,35 @@ def test_what_to_install_is_named(monkeypatch, capsys):
 def test_without_http_nothing_of_it_is_loaded():
     code = "import sys, podlaw.cli.commands.serve; print({'podlaw.http_api', 'uvicorn', 'connectrpc'} & {*sys.modules})"
     assert subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True).stdout == "set()\n"
+
+
+@pytest.mark.parametrize(
+    ("headers", "default_seconds"),
+    [pytest.param("", 8, id="default deadline"), pytest.param("Connect-Timeout-Ms: 8000\r\n", 30, id="own deadline")],
+)
+@pytest.mark.parametrize("late_seconds", [0, 5])
+def test_the_wait_for_a_body_counts_in_the_deadline_and_the_log(clock, headers, default_seconds, late_seconds):
+    ended, seconds_left = [], []
+
+    async def evaluate(_method, _data, _request_id, _caller, deadline):
+        seconds_left.append(deadline - time.monotonic())
+        return JobResult(b"{}")
+
+    async def ask():
+        server = Server(("true",), Settings(limits=Limits(30, default_seconds), observers=(ended.append,)))
+        server.dispatcher.answer = evaluate
+        address = urlsplit(Web("127.0.0.1:0").start(server))
+        reader, writer = await asyncio.open_connection(address.hostname, address.port)
+        head = "POST /podlaw.v1.PolicyService/Evaluate HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\n"
+        writer.write(f"{head}{headers}Content-Length: 2\r\nExpect: 100-continue\r\n\r\n".encode())
+        await reader.readuntil(b"\r\n\r\n")  # the server now waits for the body
+        with clock.stopped():
+            clock.advance(late_seconds)
+            writer.write(b"{}")
+            await reader.readline()
+        writer.close()
+        await server.stop()
+
+    asyncio.run(ask())
+    assert late_seconds <= ended[0].waited < late_seconds + 3
+    assert 5 - late_seconds < seconds_left[0] <= 8.01 - late_seconds

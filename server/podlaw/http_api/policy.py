@@ -6,7 +6,9 @@ Only binary gRPC-Web is accepted, not ``application/grpc-web-text``. There is no
 needs a proxy.
 """
 
+import time
 from collections.abc import Awaitable, Callable, Iterable, Mapping
+from contextvars import ContextVar
 from typing import Any, Final, cast, override
 
 from connectrpc.code import Code
@@ -33,6 +35,8 @@ _GZIP_HEADER: Final = b"\x1f\x8b\x08"
 _MAX_GZIP_MEMBERS: Final = 100
 
 _Context = RequestContext[bytes, bytes]
+_call_began: Final = ContextVar[float]("call_began")
+"""When the headers of the current call arrived. The library waits for the body before it calls a method."""
 
 
 class PolicyApplication(ConnectASGIApplication[Calls]):
@@ -52,6 +56,7 @@ class PolicyApplication(ConnectASGIApplication[Calls]):
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         """Answer a call; bytes in headers that are not UTF-8, which the library requires, are replaced."""
+        _call_began.set(time.monotonic())
         headers = [
             (name, value.decode(errors="replace").encode())
             for name, value in scope["headers"]
@@ -122,7 +127,8 @@ def _make_handler(name: str, calls: Calls) -> Callable[[bytes, _Context], Awaita
         context.response_headers[REQUEST_ID_KEY] = request_id
         caller = Caller(peer_name(context.client_address or ""), (), headers.get("authorization", ""))
         seconds = None if context.timeout_ms is None else context.timeout_ms / 1000
-        answer = await calls.answer(name, caller, request_id, seconds, request)
+        spent = time.monotonic() - _call_began.get()
+        answer = await calls.answer(name, caller, request_id, seconds, request, spent=spent)
         if answer.status:
             raise _connect_error(status_pb2.Status.FromString(answer.status))
         return answer.data
