@@ -6,6 +6,7 @@ The test moves the clock of the replicas. It stands in for the kubelet's probes,
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
+from itertools import count
 
 import pytest
 
@@ -21,8 +22,9 @@ pytestmark = pytest.mark.cluster
 
 PROBE_SECONDS, FAILURE_THRESHOLD = 10, 3
 MINUTE = 60
+DENY = {"podlaw.dev/mode": "deny"}
 PODS = "/api/v1/namespaces/shop/pods?dryRun=All"
-DEPLOYMENTS = "/apis/apps/v1/namespaces/shop/deployments"
+WORKLOADS = "/apis/apps/v1/namespaces/shop/deployments?dryRun=All"
 SMALL = container(requests={"cpu": "100m", "memory": "1Gi"}, limits={"memory": "1Gi"})
 TOO_LARGE = container(limits={"memory": "9Gi"})
 POLICY = """
@@ -40,6 +42,9 @@ rules:
   for each: {container: pod.containers}
   when: (container.limits["memory"] otherwise 0) > 8Gi
   deny: more than 8Gi
+- name: agent
+  when: pod.labels["agent"] is present and (owner.kind otherwise "") != "Deployment"
+  deny: an agent needs a Deployment
 """
 RULES = {"locked": False, "files": {"policy.yaml": POLICY, "memory.yaml": MEMORY}}
 
@@ -50,6 +55,7 @@ class Installation:
     def __init__(self, cluster, proxy, folder, clock, stack):
         self.cluster, self.proxy, self.folder, self.clock, self.stack = cluster, proxy, folder, clock, stack
         self.replicas = []
+        self.numbers = count()
         self.failed_probes = Counter()
 
     def start_replica(self):
@@ -80,13 +86,21 @@ class Installation:
         reference |= {key: replica_set["metadata"][key] for key in ("name", "uid")}
         owned = pod(SMALL)
         owned["metadata"]["ownerReferences"] = [reference]
-        allowed = [(PODS, pod(SMALL)), (PODS, owned), (f"{DEPLOYMENTS}?dryRun=All", deployment(SMALL, name="new"))]
+        agent = owned | {"metadata": owned["metadata"] | {"labels": {"agent": "yes"}}}
+        allowed = [(PODS, pod(SMALL)), (PODS, owned), (PODS, agent), (WORKLOADS, deployment(SMALL, name="new"))]
+        forbidden = [(PODS, pod(TOO_LARGE)), (WORKLOADS, deployment(TOO_LARGE, name="new"))]
         with ThreadPoolExecutor(8) as threads:
-            admitted = threads.map(self.post, allowed * 2)
-            rejected = threads.map(self.post, [(PODS, pod(TOO_LARGE))] * 2)
+            admitted = threads.map(self.post, [*allowed, self.add_namespace(SMALL)])
+            rejected = threads.map(self.post, [*forbidden, self.add_namespace(TOO_LARGE)])
         assert set(admitted) == {"admitted"}
         for message in rejected:
             assert "more than 8Gi" in message
+
+    def add_namespace(self, wanted):
+        """Create a namespace, which a replica that is cut off cannot know; return the creation of a workload in it."""
+        name = f"new-{next(self.numbers)}"
+        assert self.cluster.call("POST", "/api/v1/namespaces", namespace(name, **DENY))[0] == 201
+        return WORKLOADS.replace("shop", name), within(name, deployment(wanted))
 
     def post(self, creation):
         return self.cluster.call("POST", *creation)[1].get("message", "admitted")
@@ -104,7 +118,7 @@ def installation(tmp_path, clock):
     with ExitStack() as stack:
         proxy = stack.enter_context(service_proxy())
         cluster = stack.enter_context(control_plane(tmp_path, "--authorization-mode=RBAC", proxy.flag))
-        cluster.apply(namespace("policy"), namespace("shop", **{"podlaw.dev/mode": "deny"}))
+        cluster.apply(namespace("policy"), namespace("shop", **DENY))
         pulse = [limit_range(max={"cpu": "8"}), manifest("ResourceQuota", "pulse", spec={})]
         pulse[0]["metadata"]["name"] = "pulse"
         cluster.apply(*(within("policy", value) for value in pulse), within("shop", deployment(SMALL)))
@@ -146,6 +160,13 @@ def test_a_replica_is_cut_off_for_five_minutes_while_its_peer_renews_the_path(in
     installation.pass_time(PROBE_SECONDS)
     installation.probe()
     assert first.port in installation.proxy.ports
+
+
+def test_the_error_names_the_cause_if_all_replicas_are_cut_off(installation):
+    for replica in installation.replicas:
+        replica.link.is_cut = True
+    assert "cannot be reached" in installation.post(installation.add_namespace(SMALL))
+    assert "more than 8Gi" in installation.post((PODS, pod(TOO_LARGE)))
 
 
 def test_a_replica_is_slow_while_its_peer_restarts(installation):

@@ -111,7 +111,7 @@ def test_a_file_that_is_not_nested_too_deeply(text):
 
 def test_an_audit_counts_a_large_file_once(podlaw, tmp_path, monkeypatch):
     counted = []
-    monkeypatch.setattr(least_counts, "_count_entries", lambda structure: counted.append(1) or 4_000_000)
+    monkeypatch.setattr(least_counts, "_count_entries", lambda _: counted.append(1) or 4_000_000)
     (tmp_path / "large.yaml").write_text(f"kind: ConfigMap{PADDING}data: {{}}")
     ran = podlaw("audit", "-f", tmp_path / "large.yaml")
     assert "holds more than 4000000 values" in ran.out

@@ -24,7 +24,7 @@ def test_it_follows_the_cluster_and_its_own_certificate(tmp_path):
         with asked(tmp_path, cluster.kubeconfig) as webhook:
             assert webhook.send("GET", "/readyz")[0] == 503
             assert b"podlaw_ready 0.0" in webhook.send("GET", "/metrics")[1]
-            assert "warnings" not in webhook.first(REVIEWS["Deployment web"])
+            assert webhook.send("POST", "/review", json.dumps(REVIEWS["StatefulSet db"]))[0] == 500
             cluster.is_refusing = False
             wait_until(lambda: webhook.send("GET", "/readyz")[0] == 200)
             assert b"podlaw_ready 1.0" in webhook.send("GET", "/metrics")[1]
@@ -74,6 +74,36 @@ def test_a_replica_that_is_cut_off_stops_being_ready_and_then_closes_its_connect
         clock.advance(40)
         assert idle.sock.recv(1) == b""
         assert webhook.send("GET", "/healthz")[0] == 200
+
+
+@pytest.mark.long
+def test_a_replica_that_cannot_read_has_the_api_server_ask_again(tmp_path):
+    """The API server repeats a call up to ten times after Retry-After (client-go, rest/with_retry.go)."""
+
+    def send(review):
+        with closing(webhook.connection()) as connection:
+            connection.request("POST", "/review", json.dumps(review))
+            response = connection.getresponse()
+            return response, response.read().decode()
+
+    with fake_cluster(tmp_path, namespace("shop")) as cluster, asked(tmp_path, cluster.kubeconfig) as webhook:
+        wait_until(lambda: webhook.send("GET", "/readyz")[0] == 200)
+        cluster.is_awake.clear()
+        for _ in range(11):
+            response, text = send(changed("Deployment web", namespace="new"))
+            assert response.status == 500
+            assert response.headers["Retry-After"] == "0"
+            assert response.will_close
+            assert "cannot be reached" in text
+        assert len([path for path in cluster.requests if "metadata.name%3Dnew" in path]) == 1
+        assert webhook.running.wait_for("review")
+        assert len(webhook.running.log("review")) == 1
+
+        known = changed("Deployment web")
+        known["request"]["uid"] = "another"
+        response, _ = send(known)
+        assert response.status == 200
+        assert not response.will_close
 
 
 @pytest.mark.long

@@ -242,6 +242,38 @@ def test_an_unread_workload_fails_only_a_review_that_can_depend_on_it(tmp_path, 
     assert bool(mutated(policy, review, CutOff(SHOP)).error) is mutation_fails
 
 
+def owned_by_job(**labels):
+    owned = pod()
+    reference = {"apiVersion": "batch/v1", "kind": "Job", "name": "a", "controller": True}
+    owned["metadata"] |= {"labels": labels, "ownerReferences": [reference]}
+    return review_of(owned, user=CONTROLLER)
+
+
+@pytest.fixture(scope="module")
+def owner_rules(tmp_path_factory):
+    folder = write_folder(tmp_path_factory.mktemp("owner") / "house")
+    rules = [
+        {"name": "a", "when": f'pod.labels["nightly"] is present and {OWNER_KIND} != "CronJob"', "deny": "no CronJob"},
+        {"name": "b", "when": 'pod.labels["debug"] is present', "deny": "no debugging"},
+    ]
+    content = {"ruleset": "house", "version": "1.0.0", "stage": "houseRules", "rules": rules}
+    (folder / "a.yaml").write_text(json.dumps(content))
+    return Policy.load(folder)
+
+
+@pytest.mark.long
+def test_a_pod_is_not_denied_for_an_owner_that_could_not_be_read(owner_rules):
+    answer = answered(owner_rules, owned_by_job(nightly="yes"), CutOff(SHOP))
+    assert answer.denied == ""
+    assert "its workload could not be read" in answer.error
+
+
+@pytest.mark.long
+def test_a_pod_is_denied_without_its_owner_by_a_rule_that_does_not_read_it(owner_rules):
+    answer = answered(owner_rules, owned_by_job(nightly="yes", debug="yes"), CutOff(SHOP))
+    assert "no debugging" in answer.denied
+
+
 @pytest.mark.parametrize(
     "annotations",
     [

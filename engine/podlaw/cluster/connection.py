@@ -55,6 +55,11 @@ class Connection:
     seconds: float = _TIMEOUT_SECONDS
     context: str = ""
 
+    @property
+    def host(self) -> str:
+        """The URL of the server."""
+        return str(self.client.configuration.host)
+
     def version(self) -> str:
         """Return the version of the server, such as ``v1.35.4``, or the one that it emulates."""
         emulated, _ = self.versions()
@@ -163,7 +168,7 @@ class Connection:
         return data
 
     def _unexpected(self, what: str) -> UnreadableError:
-        return UnreadableError(f"{what}: unexpected answer: is {self.client.configuration.host} an API server?")
+        return UnreadableError(f"{what}: unexpected answer: is {self.host} an API server?")
 
     def _fail(self, code: int, answer: Any, what: str, rule: str) -> NoReturn:
         """Raise the error for a failed request. ``what`` names its subject, and ``rule`` would allow it in a role."""
@@ -248,7 +253,7 @@ class Connection:
                 sleep(pause)
             yield response
         except (HTTPError, ApiException, OSError) as error:
-            raise NoResponseError(self.client.configuration.host, innermost_reason(error)) from None
+            raise NoResponseError(self.host, innermost_reason(error)) from None
 
 
 def connect(kubeconfig: str = "", context: str = "", impersonation: Mapping[str, Any] | None = None) -> Connection:

@@ -20,6 +20,8 @@ LARGE_BYTES: Final = 128 * 1024
 Fields that no rule reads, such as a long script, count only towards such limits in bytes.
 """
 
+CLUSTER_NOT_READ: Final = "CLUSTER_NOT_READ"
+STALE_VIEW: Final = "STALE_VIEW"
 _MAY_BE_CAUSED_BY_SIZE: Final = ("TOO_SLOW", "WORKER_LOST")
 
 

@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from podlaw.manifests.objects.workloads import subjects_of
 from podlaw.manifests.units.subjects import CLAIM, POD, Owner, Subject
+from podlaw.server.webhook_lookups import describe_rollout
 from podlaw.webhook.evaluation import Evaluation
 from podlaw.webhook.failures import NoAnswerError
 from podlaw.webhook.messages import Review
@@ -77,10 +78,10 @@ async def unblocks_rollout(evaluation: Evaluation, change: WorkloadChange) -> bo
     if workloads is None or evaluation.review.only_scales:
         return False
     stored, updated = workloads
-    before = await evaluation.look_up_rollout(stored)
+    before = await evaluation.look_up(describe_rollout, stored.manifest, stored.wanted)
     if before.stops_pods_first or not before.has_old_pods:
         return False
-    after = await evaluation.look_up_rollout(updated)
+    after = await evaluation.look_up(describe_rollout, updated.manifest, updated.wanted)
     return after.stops_pods_first
 
 
@@ -90,7 +91,7 @@ async def deletes_pods_first(evaluation: Evaluation, change: WorkloadChange) -> 
     if workloads is None or not change.replaces_pods:
         return False
     _, updated = workloads
-    rollout = await evaluation.look_up_rollout(updated)
+    rollout = await evaluation.look_up(describe_rollout, updated.manifest, updated.wanted)
     return rollout.stops_pods_first
 
 
