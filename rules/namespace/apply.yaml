@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: apply
-version: 0.4.2
+version: 0.4.3
 about: What the API server rejects when the objects are applied in order.
 for each: {object: objects}
 
@@ -44,11 +44,13 @@ rules:
       if not lacksZeroGate then ""
       else if not hasMetricForZero then ". 0 needs the feature gate HPAScaleToZero and an Object or External metric. Set minReplicas to 1"
       else ". 0 needs the feature gate HPAScaleToZero. Set minReplicas to 1 or, if your cluster enables that gate, "
-      + "check with --kubernetes 1.37, where it is on by default"
+    needsVersion: lacksZeroGate and hasMetricForZero
+    rejection: 'message "`kubectl apply` itself rejects this {object.kind}: {object.settingError}{advice}"'
   when: object.settingError is not empty
   deny: "{object.settingError}"
   explain:
-    summary: 'message "`kubectl apply` itself rejects this {object.kind}: {object.settingError}{advice}"'
+    summary: if needsVersion then rejection + "check with --kubernetes 1.37, where it is on by default" else rejection
+    onPage: if needsVersion then rejection + "choose Kubernetes 1.37, where it is on by default" else absent
   examples:
   - given: {spec: {strategy: {type: Recreate, rollingUpdate: {maxSurge: 1}}}}
     denies: ["spec.strategy.rollingUpdate: may not be specified when strategy `type` is 'Recreate'"]

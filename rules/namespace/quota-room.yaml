@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-room
-version: 0.7.1
+version: 0.7.2
 about: Whether the ResourceQuotas allow all replicas, and all objects together.
 
 # For example, ResourceQuota q allows 5 cpu, and a new Deployment has 6 replicas of 1 cpu each. A rolling update adds 2 more Pods.
@@ -168,7 +168,10 @@ rules:
     cause: 'message "ResourceQuota {scopedQuota(firstOf(short))} allows its Pods on " + numberOf(room, "node")'
   when: object.kind = "DaemonSet" and object.nodes is absent and demand.hasAllPods and short is not empty and room < 3
   warn: "{cause}, and the number of nodes is not known. `podlaw quota --nodes N` shows what N nodes need"
-  explain: {shownAs: '"open"', besideTable: '""'}
+  explain:
+    shownAs: '"open"'
+    besideTable: '""'
+    onPage: 'message "{cause}. Compare that with the size of your cluster"'
   examples:
   - given: {hard: {cpu: 3}, object: {kind: DaemonSet}, template: {}}
     silent: true

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: sidecars
-version: 0.5.0
+version: 0.5.1
 about: Warns if a webhook will add a container that no manifest shows, and its unknown resources can matter.
 
 rules:
@@ -35,6 +35,7 @@ rules:
   when: risk is not empty and (every container in written where isPlaceholder(pod, container, injector))
   warn: "{injector} will add a container that was not checked, and {risk}. `podlaw why --dry-run` asks the cluster"
   explain:
+    onPage: 'message "{injector} will add a container that was not checked, and {risk}. To check it, paste a Pod from your cluster"'
     shownAs: '"open"'
     topic: if key is present or range is present or defaulting is present or hasPodLevelResources then absent else "scaling"
     isNote: 'if (knownInjectors[injector].isNote otherwise false) or written is not empty then "true" else absent'

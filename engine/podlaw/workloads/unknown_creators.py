@@ -9,7 +9,7 @@ from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import ClusterState
 
-_MAY_CREATE_PODS: Final = (
+MAY_CREATE_PODS: Final = (
     "its kind is unknown, and may create Pods. In a cluster, `podlaw why` checks them. "
     "If it creates none, list it under `harmless` in a kinds.yaml"
 )
@@ -42,7 +42,7 @@ def note_unknown_creators(
             if not item.may_create_pods or not is_limited(item.namespace, is_guess=item.has_guessed_namespace):
                 continue
             file = item.file or item.place
-            notice = Notice(item.title, _MAY_CREATE_PODS, file, item.line, unit=unit.name, identity=item.identity)
+            notice = Notice(item.title, MAY_CREATE_PODS, file, item.line, unit=unit.name, identity=item.identity)
             if notice not in known:  # the same documents can be evaluated again
                 notices.append(notice)
                 documents.skipped -= Counter([item.kind])

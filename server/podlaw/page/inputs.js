@@ -9,7 +9,7 @@ import { chosenIn, isKept } from "./recent.js";
 import { DEFAULTS, state, validParts } from "./state.js";
 import { isJustReplaced } from "./undo.js";
 
-const TOO_LARGE = "This is too large for the page: save it, and use podlaw evaluate -f FILE";
+const TOO_LARGE = "This is too large for the page: paste fewer objects, such as those of one namespace";
 const DAMAGED = "This link is damaged: ask for it again, or paste your manifests";
 
 let page; // its `changed()` asks for a new answer, and its `fail(error)` shows an error instead

@@ -10,7 +10,7 @@ anything else                                    skipped, unless something could
 """
 
 from dataclasses import replace
-from typing import Any
+from typing import Any, Final
 
 from podlaw.manifests.files.file_types import is_object
 from podlaw.manifests.json_path import text_at
@@ -23,6 +23,11 @@ from podlaw.manifests.problems.undecodable import is_cluster_input, undecodable
 from podlaw.manifests.units.read_results import Place, ReadResult
 from podlaw.manifests.units.state import is_surrounding
 from podlaw.manifests.units.subjects import LIMITING, Subject
+
+CREATES_CONSTRAINTS: Final = (
+    "its controller seems to create LimitRanges or quotas: "
+    "exclude its file by name in podlaw.yaml, and name a copy of them with -f"
+)
 
 
 def read_unknown_kind(
@@ -51,10 +56,7 @@ def _guess_purpose(subject: Subject, place: Place, kinds: Kinds, written_namespa
     if misspelling:
         reason = "its kind or API version is wrong"
     elif creates_constraints:
-        reason = (
-            "its controller seems to create LimitRanges or quotas: "
-            "exclude its file by name in podlaw.yaml, and name a copy of them with -f"
-        )
+        reason = CREATES_CONSTRAINTS
     elif holds_constraints:
         reason = "it looks like a LimitRange or ResourceQuota, but is not one of apiVersion v1"
     else:

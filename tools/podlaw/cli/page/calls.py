@@ -10,6 +10,7 @@ from podlaw.cli.output.closing import limit_range_advice
 from podlaw.cli.output.data import yaml_text
 from podlaw.cli.output.page_data import page_data
 from podlaw.cli.page.fixing import find_unwritable, fix_object
+from podlaw.cli.page.wording import reword_for_page
 from podlaw.engine import Policy, RequestError, UnsupportedRequest
 from podlaw.manifests.problems.namespace_hints import list_named_namespaces
 from podlaw.messages.encoding import decode
@@ -45,6 +46,7 @@ def answer_evaluate(job: Job, policies: Sequence[Policy], is_cancelled: IsCancel
     answers, message = answered.answers, answered.message(documents)
     advice = _ADD_LIMIT_RANGE if limit_range_advice(answers, documents) else ""
     data = page_data(message, answers, documents, advice)
+    reword_for_page(data)
     data["namespace"] = request.namespace
     obstacles = find_unwritable("".join(file.text for file in request.files), answers, range(len(answers)))
     for index, card in enumerate(data["objects"]):

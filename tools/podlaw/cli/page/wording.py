@@ -1,0 +1,41 @@
+"""Rewords the advice that names a command, a flag or a file of settings, because the page has none of these.
+
+A rule gives its wording for the page in ``explain``, as ``onPage``.
+"""
+
+from typing import Any, Final
+
+from podlaw.manifests.objects.unknown_kinds import CREATES_CONSTRAINTS
+from podlaw.workloads.double_counting import DOUBLE_COUNTING_ADVICE
+from podlaw.workloads.unknown_creators import MAY_CREATE_PODS
+
+_ON_PAGE: Final = {
+    CREATES_CONSTRAINTS: "its controller seems to create LimitRanges or quotas: replace it with a copy of them",
+    MAY_CREATE_PODS: "its kind is unknown, and may create Pods. To check them, paste those Pods in its place",
+    DOUBLE_COUNTING_ADVICE: (
+        "Manifests that are deployed already count twice under a quota with a status. For those, change neither quota "
+        "nor replicas yet: remove the status from the quota, and paste all manifests of the namespace."
+    ),
+}
+
+
+def reword_for_page(data: dict[str, Any]) -> None:
+    """Change the notes and the findings in the result of ``page_data``."""
+    data["notes"] = [_ON_PAGE.get(note, note) for note in data["notes"]]
+    for notice in data["notChecked"]:
+        notice["text"] = _ON_PAGE.get(notice["text"], notice["text"])
+    for card in data["objects"]:
+        for finding in card.get("verdict", {}).get("findings", ()):
+            if text := _word_finding(finding.get("explanation", {}).get("more", {})):
+                card["reason"] = card["reason"].replace(finding["summary"], text)  # the reason quotes findings
+                finding["summary"] = text
+
+
+def _word_finding(explanation: dict[str, str]) -> str:
+    """Return the summary of a finding for the page; "" if the usual one will do."""
+    if "missingInputs" in explanation and "undecidedRule" in explanation:
+        lack = (
+            f"{explanation['undecidedRule']} depends on what the manifests do not show ({explanation['missingInputs']})"
+        )
+        return f"{lack}. If that is an object of your cluster, paste that object too"
+    return explanation.get("onPage") or explanation.get("beforeStep", "")
