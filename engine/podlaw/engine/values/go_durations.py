@@ -4,6 +4,7 @@ import re
 from datetime import datetime
 from fractions import Fraction
 from functools import lru_cache
+from functools import lru_cache
 from typing import Final
 
 _NANOSECOND: Final = 1
@@ -176,6 +177,7 @@ _FRACTION_DIGITS: Final = 9
 """The digits of a second that count: nanoseconds."""
 
 
+@lru_cache(64)  # all requests of a command have the same time
 def time_of(text: str) -> Fraction | None:
     """Return a time of RFC 3339 in seconds since the year 1 began in UTC; absent if the text is not a time."""
     match = _TIME.fullmatch(text)

@@ -5,6 +5,7 @@ from datetime import UTC, datetime
 from typing import Any, Final
 
 from podlaw.manifests.decoding.decoder import encode
+from podlaw.manifests.decoding.plain_json import encode_like_python
 from podlaw.manifests.problems.variable_marks import SIGN_OF_VARIABLE, mark_variables
 from podlaw.manifests.units.state import OBJECT_INPUTS, written_names_in_inputs
 from podlaw.manifests.units.subjects import Subject
@@ -39,11 +40,11 @@ def request_with(inputs: Mapping[str, Any], options: pb.EvaluateRequest) -> pb.E
         if name == "user":
             target.CopyFrom(pb.User(**value))
         elif isinstance(value, list):
-            target.extend(pb.KubernetesObject(manifest=encode(item)) for item in value)
+            target.extend(pb.KubernetesObject(manifest=encode_like_python(item)) for item in value)
         elif name in _KIND_BY_INPUT:
-            target.manifest = encode({"kind": _KIND_BY_INPUT[name], **value})
+            target.manifest = encode_like_python({"kind": _KIND_BY_INPUT[name], **value})
         else:
-            target.manifest = encode(value)
+            target.manifest = encode_like_python(value)
 
     # For a Pod or claim, there are other orders to try only if it has several LimitRanges.
     if _KIND_BY_INPUT.keys() & inputs.keys():
