@@ -14,7 +14,7 @@ from podlaw.manifests.problems.namespace_hints import list_named_namespaces
 from podlaw.manifests.problems.notices import UNKNOWN_NAMESPACE, Notice
 from podlaw.manifests.problems.reasons import TOO_MANY
 from podlaw.manifests.reach.doubt_texts import FOR_REQUESTS
-from podlaw.manifests.reach.doubts import Reach
+from podlaw.manifests.reach.doubts import note_doubts
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Source
 from podlaw.messages.requests.cluster_versions import Origin, assume_control_plane, versions_of_request
@@ -157,7 +157,7 @@ def read_files(request: pb.EvaluateManifestsRequest, policy: Policy) -> Document
     _check_count("files", len(reader.documents.subjects), MAX_OBJECTS, "objects to evaluate")
     _check_count("questions", len(request.questions), MAX_QUESTIONS, "questions")
     reader.documents.state.user = user_input(request.user)
-    Reach([reader.documents], FOR_REQUESTS).note_doubts()
+    note_doubts([reader.documents], FOR_REQUESTS)
     return reader.documents
 
 

@@ -4,7 +4,6 @@ import re
 from datetime import datetime
 from fractions import Fraction
 from functools import lru_cache
-from functools import lru_cache
 from typing import Final
 
 _NANOSECOND: Final = 1

@@ -94,6 +94,8 @@ class Documents:
     # How a unit relates to the others. `podlaw.repositories` fills these in.
     name: str = ""
     """The name of this unit, if the input has several."""
+    path: str = ""
+    """What names its environment, if its name says more: ``web/prod`` for ``web/prod in cluster eu``."""
     clusters: frozenset[str] = frozenset()
     """The clusters that Argo CD or Flux deploys the unit to; none if that is unknown."""
     used_elsewhere: set[str] = field(default_factory=set)

@@ -1,0 +1,157 @@
+"""Decides which LimitRanges and quotas of the input could reach a workload. Only these facts rule one out:
+
+namespaces     both objects name a namespace, and the names differ
+settings       podlaw.yaml lists all that goes with the unit, or lists both units
+variants       both units define the same object, so that no cluster has both
+pairing        a variant of the unit has got it by name: ``limits/prd`` goes with ``web/prd``, not ``web/test``
+environments   whole names in their paths give different environments, as in ``web/dev`` and ``limits/prod``
+clusters       they go to Flux clusters that each have a bootstrap Kustomization, or to different destinations
+"""
+
+from collections import defaultdict
+from collections.abc import Callable, Hashable, Iterable
+from functools import cache
+from itertools import product
+
+from podlaw.manifests.problems.missing_constraints import EVERYWHERE, may_be_same
+from podlaw.manifests.problems.variables import VARIABLE
+from podlaw.manifests.reach.folder_names import split_path, words_in
+from podlaw.manifests.reach.positions import Constraint, Layout, Position, Workloads
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import ObjectKey, Subject
+
+
+class Reach:
+    """The constraints and the workloads of the input, each by the namespace of its position."""
+
+    def __init__(self, constraints: Iterable[Constraint], workloads: Iterable[Workloads], layout: Layout) -> None:
+        self.layout = layout
+        self.constraints: dict[str, list[Constraint]] = defaultdict(list)
+        self._certain_clusters: dict[Hashable, set[str]] = defaultdict(set)
+        """The clusters that certainly get a constraint, or an equal one from another unit."""
+        for constraint in constraints:
+            self.constraints[constraint.position.namespace].append(constraint)
+            self._certain_clusters[constraint.position.namespace, constraint.content] |= constraint.certain_clusters
+        self.workloads: dict[str, list[Workloads]] = defaultdict(list)
+        for group in workloads:
+            self.workloads[group.position.namespace].append(group)
+
+        self._variable_namespaces = list(filter(VARIABLE.search, self.constraints))
+        self.candidates = cache(self._find_candidates)
+        self._variants = cache(self._find_variants)
+        self._definitions = cache(_list_definitions)
+
+    def could_reach(self, position: Position, file: str, workloads: Workloads) -> bool:
+        """Whether no fact keeps a constraint in a file from some workloads."""
+        other = workloads.position
+        namespaces = position.namespace, other.namespace
+        if EVERYWHERE not in namespaces and not may_be_same(*namespaces):
+            return False
+        if file in self.layout.picked_files:
+            return True
+        if are_disjoint(position.environments, other.environments):
+            return False
+        return file in self.layout.common_files or not self.are_units_apart(position, other)
+
+    def comes_with(self, constraint: Constraint, position: Position) -> bool:
+        """Whether a constraint is certainly deployed wherever the object at a position is."""
+        file = constraint.subject.file
+        is_for_all = file in self.layout.picked_files or file in self.layout.common_files
+        if is_for_all or constraint.position.applied_with == position.applied_with:
+            return True
+        clusters = self._certain_clusters[constraint.position.namespace, constraint.content]
+        return bool(position.clusters) and position.clusters <= clusters
+
+    def are_units_apart(self, first: Position, second: Position) -> bool:
+        """Whether the settings, the clusters or a common object show that two units are never deployed together."""
+        if first.unit is second.unit:
+            return False
+        if self.layout.are_listed_apart(second.unit, first.unit):
+            return True
+        in_other_clusters = differ_in_clusters(first, second, self.layout.deployments.are_different)
+        return in_other_clusters or self._share_object(first, second)
+
+    def _share_object(self, first: Position, second: Position) -> bool:
+        """Whether two units would define the same object, if an object without a namespace joined the other."""
+        fewer, more = sorted((self._definitions(first.unit), self._definitions(second.unit)), key=len)
+        namespaces = {first.namespace, second.namespace}
+        joined = {*namespaces, "default"} if EVERYWHERE in namespaces else set()
+        for (kind, namespace, name), subject in fewer.items():
+            possible_namespaces = joined if namespace in joined else {namespace}
+            for other_namespace in possible_namespaces:
+                other = more.get((kind, other_namespace, name))
+                if other is not None and not _is_same_plain_object(subject, other):
+                    return True
+        return False
+
+    def _find_candidates(self, workloads: Workloads) -> list[Constraint]:
+        """Return the constraints that some workloads could get, including those that they have got."""
+        namespace = workloads.position.namespace
+        is_known = namespace != EVERYWHERE and not VARIABLE.search(namespace)
+        namespaces = [namespace, EVERYWHERE, *self._variable_namespaces] if is_known else self.constraints
+        nearby = (constraint for name in namespaces for constraint in self.constraints.get(name, ()))
+        reaching = (item for item in nearby if self.could_reach(item.position, item.subject.file, workloads))
+        return [
+            item
+            for item in reaching
+            if workloads.has_got(item) or not (self._is_replaced(item, workloads) or self._is_paired(item, workloads))
+        ]
+
+    def _is_replaced(self, constraint: Constraint, workloads: Workloads) -> bool:
+        """Whether the user has let another constraint of its name win. The order within a folder says nothing."""
+        subject = constraint.subject
+        if constraint.position.namespace not in (workloads.namespace, EVERYWHERE):
+            return False  # they would meet in another namespace than that of the applied ones
+        for other in workloads.applied:
+            if (other.kind, other.name) != (subject.kind, subject.name):
+                continue
+            if subject.file in self.layout.picked_files or other.file in self.layout.picked_files:
+                return True
+            was_found = other.source is not None and other.source.is_discovered
+            if other.namespace == subject.namespace and (other.file == subject.file or not was_found):
+                return any(item.place == other.place for item in constraint.position.unit.subjects)
+        return False
+
+    def _is_paired(self, constraint: Constraint, workloads: Workloads) -> bool:
+        """Whether a variant of some workloads has got a constraint, and has a name in its path that they lack."""
+        names = set(split_path(constraint.path)) - words_in(workloads.position.unit.name)
+        return any(
+            variant.has_got(constraint) and not names.isdisjoint(split_path(variant.position.unit.name))
+            for variant in self._variants(workloads)
+        )
+
+    def _find_variants(self, workloads: Workloads) -> list[Workloads]:
+        """Return the same workloads in the units beside their own: for ``web/test``, those in ``web/prd``."""
+        unit = workloads.position.unit
+        keys = {subject.object_key for subject in workloads.subjects}
+        return [
+            others
+            for others in self.workloads[workloads.position.namespace]
+            if any(subject.object_key in keys for subject in others.subjects)
+            and _differ_in_one_name(unit.name, others.position.unit.name)
+        ]
+
+
+def are_disjoint(first: frozenset[str], second: frozenset[str]) -> bool:
+    """Whether both name environments, and none in common."""
+    return bool(first and second) and first.isdisjoint(second)
+
+
+def differ_in_clusters(first: Position, second: Position, are_different: Callable[[str, str], bool]) -> bool:
+    """Whether both have known clusters, and each of the first differs from each of the second."""
+    pairs = list(product(first.clusters, second.clusters))
+    return bool(pairs) and all(are_different(*pair) for pair in pairs)
+
+
+def _list_definitions(unit: Documents) -> dict[ObjectKey, Subject]:
+    return {subject.object_key: subject for subject in unit.subjects}
+
+
+def _differ_in_one_name(path: str, other: str) -> bool:
+    first, second = split_path(path), split_path(other)
+    return len(first) == len(second) and len(set(first) - set(second)) == 1
+
+
+def _is_same_plain_object(first: Subject, second: Subject) -> bool:
+    """Whether two units only have copies of one plain file, which podlaw has made for the clusters that it guessed."""
+    return first.place == second.place and first.source is not None and first.source.origin is None
