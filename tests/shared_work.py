@@ -16,7 +16,6 @@ from typing import Any
 import pytest
 
 from podlaw.authoring.editing import open_folder
-from podlaw.cli import folder_warnings
 from podlaw.engine import Policy, PolicyError, rules
 from podlaw.engine import cache as compiled
 from podlaw.engine.cache import Cache
@@ -27,7 +26,6 @@ from podlaw.engine.loading.parsed_files import ParsedFile, parse_file
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.released_copies import Dropping
 from podlaw.engine.precompilation import precompile
-from podlaw.engine.shipped_record import folder_matches_release
 from podlaw.engine.syntax import rule_files as reading
 from podlaw.engine.syntax.rule_files import RuleFile, RuleFiles, rule_files
 from podlaw.messages.description import policy_message
@@ -116,11 +114,6 @@ def sharing(folder: Path) -> Iterator[None]:
     def shared_files(path: Path, name: str, unsaved: dict[Path, bytes]) -> RuleFiles:
         return shipped_files(name) if path == RULES and not unsaved else files_of(path, name, unsaved)
 
-    is_unedited = folder_matches_release(RULES)
-
-    def shared_match(path: Path) -> bool:
-        return is_unedited if path == RULES else folder_matches_release(path)
-
     parse_other = lru_cache(256)(parse_file)  # many tests start from the same small policy
 
     def shared_parse(file: RuleFile) -> ParsedFile:
@@ -141,7 +134,6 @@ def sharing(folder: Path) -> Iterator[None]:
         changed.setattr(tree_of, "__defaults__", (shared_parse,))
         changed.setattr(open_folder, "parse_file", shared_parse)
         changed.setattr(reading, "_read_consistently", shared_files)
-        changed.setattr(folder_warnings, "folder_matches_release", shared_match)
         yield
     compiled.remove_oldest(folder / "tests", ".compiled", 5000)  # those of about three versions of podlaw
 

@@ -9,7 +9,7 @@ from dataclasses import replace
 import pytest
 
 from podlaw.engine import Policy, PolicyError, Problem
-from podlaw.engine.shipped_record import folder_matches_release
+from podlaw.engine.shipped_record import files_match_release
 from podlaw.engine.simulations import edits_in
 from podlaw.engine.syntax.rule_files import RuleFile, rule_files
 from tests.builders import container, pod
@@ -58,7 +58,7 @@ def test_added_and_removed_files_are_edits():
 @pytest.mark.long
 @pytest.mark.slowest
 def test_commands_name_the_edit(podlaw, edited):
-    assert not folder_matches_release(edited)
+    assert not files_match_release(rule_files(edited).files)
     assert podlaw("rules", "list").err.endswith(": ranking\n")
     assert Policy.load(ROOT / "examples/qos-by-memory").rules.simulations == ("qosClassOf", "ranking")
 

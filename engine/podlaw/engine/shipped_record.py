@@ -4,7 +4,6 @@ Checksums tell that nothing was touched without parsing a file. Only the touched
 """
 
 import json
-import os
 import zlib
 from collections.abc import Iterable
 from functools import cache
@@ -37,21 +36,6 @@ def files_match_release(files: Iterable[RuleFile]) -> bool:
     """Whether these are the shipped files, byte for byte. Tests and files of examples do not count."""
     checksums = {file.path: checksum(file) for file in files if affects_answers(file.path)}
     return checksums == {path: entry["checksum"] for path, entry in read_release_record().items()}
-
-
-def folder_matches_release(folder: Path) -> bool:
-    """Like :func:`files_match_release`, in a fraction of the time that it takes to read a folder as rules."""
-    files = []
-    for parent, _, names in os.walk(folder):
-        for name in names:
-            path = f"{parent}/{name}"[len(str(folder)) + 1 :].replace(os.sep, "/")
-            if affects_answers(path):
-                try:
-                    with open(f"{parent}/{name}", "rb", buffering=0) as file:  # noqa: PTH123 - pathlib is slower
-                        files.append(RuleFile(path, name, file.read()))
-                except OSError:  # loading the folder reports it
-                    return False
-    return files_match_release(files)
 
 
 def affects_answers(path: str) -> bool:

@@ -1,9 +1,10 @@
 """The call ``Evaluate``. The service, the library, the commands, replays and audits all enter here."""
 
+from typing import TYPE_CHECKING
+
 from podlaw.analysis.handover import IsCancelled
 from podlaw.engine import Policy, RequestError
 from podlaw.engine.inspection import reads_time
-from podlaw.evaluation.caching.response_cache import ResponseCache
 from podlaw.evaluation.question import answer_question
 from podlaw.evaluation.state import Call
 from podlaw.evaluation.steps import take_steps
@@ -11,6 +12,9 @@ from podlaw.evaluation.updates.as_new import checks_as_new
 from podlaw.messages.requests.node_objects import NodeObjects
 from podlaw.messages.requests.request_builder import now
 from podlaw.v1 import policy_pb2 as pb
+
+if TYPE_CHECKING:
+    from podlaw.evaluation.caching.response_cache import ResponseCache
 
 
 def evaluate(

@@ -1,18 +1,21 @@
 """Answers a call that names one ``question`` of the rules. Its response has no outcome, and no report on the node."""
 
 from dataclasses import replace
+from typing import TYPE_CHECKING
 
 from podlaw.analysis.handover import PlacedPod, for_question
 from podlaw.analysis.node_aliases import with_aliases
 from podlaw.evaluation import checks
 from podlaw.evaluation.advice import add_advice
-from podlaw.evaluation.caching.response_cache import ResponseCache, run_or_recall
 from podlaw.evaluation.doubts.withdrawal import apply_doubts
-from podlaw.evaluation.state import Admission, Call
+from podlaw.evaluation.state import Admission, Call, run_or_recall
 from podlaw.evaluation.steps import read_request
 from podlaw.messages.responses.findings import name_objects
 from podlaw.messages.responses.verdict import write_verdict
 from podlaw.v1 import policy_pb2 as pb
+
+if TYPE_CHECKING:
+    from podlaw.evaluation.caching.response_cache import ResponseCache
 
 
 def answer_question(call: Call, cache: ResponseCache | None) -> pb.EvaluateResponse:

@@ -8,12 +8,10 @@ from dataclasses import replace
 from operator import itemgetter
 from typing import Any, Final
 
-from podlaw.engine import RequestError
 from podlaw.engine.cache_key.relevance import encode_key
 from podlaw.engine.runtime.kept import CachedObject
 from podlaw.evaluation.caching.response_key import reduce_request
 from podlaw.evaluation.state import Call
-from podlaw.messages.requests.request import to_proto_fields
 from podlaw.v1 import policy_pb2 as pb
 
 _OVERHEAD: Final = 256
@@ -139,19 +137,3 @@ class AdaptiveResponseCache(ResponseCache):
         if self._hits > hits_before:
             self._credit = min(self._credit + _SAMPLE, _MAX_CREDIT)
         return response
-
-
-def run_or_recall(
-    call: Call, run_rules: Callable[[Call], pb.EvaluateResponse], cache: ResponseCache | None
-) -> pb.EvaluateResponse:
-    """Return the result of ``run_rules``, from the cache if its key has all that decides the answer."""
-
-    def run(asked: Call) -> pb.EvaluateResponse:
-        try:
-            return run_rules(asked)
-        except RequestError as error:
-            raise to_proto_fields(error, asked.skipped) from None
-
-    call.run_rules = run_rules
-    lacks_key = call.node_objects or call.unread or "objects" in call.request.inputs or call.request.has_variables
-    return run(call) if cache is None or lacks_key else cache.response(call, run)
