@@ -121,13 +121,19 @@ def set_nested(tree: dict[Any, Any], steps: Iterable[str | int], new: Any) -> No
     tree[last] = new
 
 
+def children(value: Any) -> Iterable[tuple[Any, Any]]:
+    """Return the keys or indexes of a value, each with what it holds. A scalar has none."""
+    if isinstance(value, dict):
+        return value.items()
+    return enumerate(value) if isinstance(value, list) else ()
+
+
 def leaves(value: Any, steps: Steps = ()) -> Iterator[tuple[Steps, Any]]:
     """Yield each scalar in a value with its path, which begins with ``steps``."""
-    if isinstance(value, dict | list):
-        for step, inner in value.items() if isinstance(value, dict) else enumerate(value):
-            yield from leaves(inner, (*steps, step))
-    else:
+    if not isinstance(value, dict | list):
         yield steps, value
+    for step, inner in children(value):
+        yield from leaves(inner, (*steps, step))
 
 
 def path_text(steps: Steps) -> str:

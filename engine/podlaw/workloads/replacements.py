@@ -9,8 +9,8 @@ from copy import deepcopy
 from dataclasses import replace
 from typing import Any, Final
 
-from podlaw.engine.cache_key.relevance import encode_key
 from podlaw.engine.policy import shipped_policy
+from podlaw.engine.runtime.json_compare import encode_key
 from podlaw.manifests.objects.names import workload_title
 from podlaw.manifests.objects.stored_pods import (
     as_replaced,

@@ -15,7 +15,7 @@ from podlaw.audit.question import Side
 from podlaw.audit.rows import RUNNING, RowKind, Tally
 from podlaw.audit.sides import OBJECT_ERRORS, Sides, with_proposed_ranges
 from podlaw.engine import Request, RequestError
-from podlaw.engine.cache_key.relevance import encode_key
+from podlaw.engine.runtime.json_compare import encode_key
 from podlaw.evaluation.doubts.injected_sidecars import find_injector_signs
 from podlaw.evaluation.doubts.unknown_requests import UNKNOWN_OVERHEAD
 from podlaw.manifests.json_path import at

@@ -8,7 +8,7 @@ from dataclasses import replace
 from operator import itemgetter
 from typing import Any, Final
 
-from podlaw.engine.cache_key.relevance import encode_key
+from podlaw.engine.runtime.json_compare import encode_key
 from podlaw.engine.runtime.kept import CachedObject
 from podlaw.evaluation.caching.response_key import reduce_request
 from podlaw.evaluation.state import Call

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import Any, Final
 
-from podlaw.manifests.json_path import Steps, at, path_text, text_at
+from podlaw.manifests.json_path import Steps, at, children, path_text, text_at
 
 SUMMARY: Final = "Summary"
 """The kind that podlaw gives the output of a kubelet's /stats/summary, which has none."""
@@ -97,8 +97,8 @@ def _find_thresholds(value: Any, path: Steps) -> Iterator[Steps]:
     key = path[-1] if path else ""
     if value and (_names_thresholds(key) or _names_thresholds(value)):
         yield path
-    elif isinstance(value, dict | list):
-        for step, child in value.items() if isinstance(value, dict) else enumerate(value):
+    else:
+        for step, child in children(value):
             yield from _find_thresholds(child, (*path, step))
 
 

@@ -53,10 +53,9 @@ def documents_as_applied(documents: Documents, send: _Tool = as_applied) -> Docu
     if not isinstance(documents, UnitSum):
         return documents.with_state(state_as_applied(documents.state, send), list(map(send, documents.subjects)))
 
-    units = {id(unit): documents_as_applied(unit, send) for unit in documents.units}
+    units = {unit: documents_as_applied(unit, send) for unit in documents.units}
     shared = [
-        namespace._replace(units=[units[id(unit)] for unit in namespace.units])
-        for namespace in documents.shared_namespaces
+        namespace._replace(units=[units[unit] for unit in namespace.units]) for namespace in documents.shared_namespaces
     ]
     return replace(documents, members=list(units.values()), shared=shared)
 

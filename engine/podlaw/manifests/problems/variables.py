@@ -16,7 +16,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.json_path import Steps, changed, path_text, text_at
+from podlaw.manifests.json_path import Steps, changed, children, path_text, text_at
 from podlaw.manifests.units.subjects import LIMITING, POD, Subject
 
 HAS_VARIABLES: Final = "manifest/variable"
@@ -46,8 +46,8 @@ class KnownPart(NamedTuple):
 
 def known_part(subject: Subject, roles: Roles) -> KnownPart:
     """Replace the variables in names, and remove each resource that has an unknown amount."""
-    for path in _find_dropped_fields(subject.value, roles) if subject.may_have_variables else ():
-        subject = replace(subject, value=changed(subject.value, path, None))
+    if subject.may_have_variables:
+        subject = _drop_fields(subject, roles)
 
     fields = list(walk_fields(subject.value, roles, ()))
     unknown_resources: set[str] = set()
@@ -83,9 +83,15 @@ def known_part(subject: Subject, roles: Roles) -> KnownPart:
     return KnownPart(replace(subject, value=value, unknown_resources=frozenset(unknown_resources)), is_enough)
 
 
+def _drop_fields(subject: Subject, roles: Roles) -> Subject:
+    for path in _find_dropped_fields(subject.value, roles):
+        subject = replace(subject, value=changed(subject.value, path, None))
+    return subject
+
+
 def _find_dropped_fields(value: Any, roles: Roles, path: Steps = ()) -> Iterator[Steps]:
     """Yield the path of each variable under a key with the role ``dropped``."""
-    for step, inner in value.items() if isinstance(value, dict) else enumerate(value):
+    for step, inner in children(value):
         if isinstance(inner, dict | list):
             yield from _find_dropped_fields(inner, roles, (*path, step))
         elif roles.get(str(step)) == "dropped" and ANY_VARIABLE.search(str(inner)):

@@ -17,21 +17,20 @@ from podlaw.workloads.placing.placement import with_nodes
 from podlaw.workloads.single_objects import single_answers
 
 
-def node_inputs(documents: Documents, policy: Policy, kubernetes: str) -> dict[int, dict[str, Any]]:
-    """Return the input of a case for each placed Pod: the Pod and the state of its node, by ``id(subject)``."""
+def node_inputs(documents: Documents, policy: Policy, kubernetes: str) -> list[dict[str, Any] | None]:
+    """Return for each subject the input of a case, which is the Pod and the state of its node; None if it has none."""
     recorder = _Recorder(policy)
     template = pb.EvaluateRequest(kubernetes=kubernetes)
     answers = single_answers(documents, template, recorder.ask)
-    for _ in with_nodes(answers, documents, recorder.ask, wanted=template, on_placed=recorder.keep_chosen_request):
-        pass  # only the requests are needed, not the answers
-    return recorder.inputs_by_subject
+    placed = with_nodes(answers, documents, recorder.ask, wanted=template, on_placed=recorder.keep_chosen_request)
+    return list(map(recorder.inputs.get, placed))
 
 
 class _Recorder:
     """Evaluates requests, and keeps the one that placed each Pod."""
 
     def __init__(self, policy: Policy) -> None:
-        self.inputs_by_subject: dict[int, dict[str, Any]] = {}
+        self.inputs: dict[Answer, dict[str, Any]] = {}
         self._policy = policy
         self._client = LocalClient(policy)
         self._attempts: dict[tuple[str, bytes], pb.EvaluateRequest] = {}
@@ -46,7 +45,7 @@ class _Recorder:
     def keep_chosen_request(self, answer: Answer) -> None:
         if answer.verdict is not None and (request := self._attempts.get(_result_key(answer.verdict.on_node))):
             inputs = engine_request(request, self._policy).inputs
-            self.inputs_by_subject[id(answer.subject)] = {"pod": inputs["pod"], **node_input(inputs, request.node)}
+            self.inputs[answer] = {"pod": inputs["pod"], **node_input(inputs, request.node)}
         self._attempts.clear()
 
 

@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from podlaw.cli.arguments import parser
 from podlaw.installation import missing_extra
+from podlaw.manifests.problems.input_error import InputError
 
 _FILE_METAVARS: Final = ("FILE", "PATH", "CASES")
 _FOLDER_METAVARS: Final = ("DIR", "RULES")
@@ -25,8 +26,7 @@ def run(options: argparse.Namespace) -> int:
     try:
         import shtab
     except ModuleNotFoundError:
-        sys.stderr.write(f"podlaw: {missing_extra('this command', 'completion')}\n")
-        return 2
+        raise InputError([missing_extra("this command", "completion")]) from None
 
     files = {**shtab.FILE, "bash": "_podlaw_files", "preamble": {"bash": _BASH_FILES}}
     top = parser()

@@ -39,8 +39,6 @@ def run(options: argparse.Namespace) -> int:
     users = None
     if options.filename:
         documents = read_manifests(options.filename, options.namespace, settings_for(options, options.rules))
-        if documents is None:
-            return 2
         users = _find_users(policy, documents)
 
     today = datetime.now(UTC).date()

@@ -48,7 +48,7 @@ def run(options: argparse.Namespace) -> int:
     return explain(documents, options)
 
 
-def explain(documents: Documents | None, options: argparse.Namespace, node: pb.NodeState | None = None) -> int:
+def explain(documents: Documents, options: argparse.Namespace, node: pb.NodeState | None = None) -> int:
     """Explain manifests that are read already."""
     template = pb.EvaluateRequest(trace=pb.TRACE_LEVEL_FIRINGS, advice=True)
     return show(documents, options, template, partial(_text_lines, options), node)

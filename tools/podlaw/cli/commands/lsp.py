@@ -4,6 +4,7 @@ import argparse
 import sys
 
 from podlaw.installation import missing_extra
+from podlaw.manifests.problems.input_error import InputError
 
 
 def run(_: argparse.Namespace) -> int:
@@ -11,10 +12,8 @@ def run(_: argparse.Namespace) -> int:
     try:
         from podlaw.cli.language_server import RuleServer
     except ModuleNotFoundError:
-        sys.stderr.write(f"podlaw: {missing_extra('this command', 'lsp')}\n")
-        return 2
+        raise InputError([missing_extra("this command", "lsp")]) from None
     if sys.stdin.isatty():
-        sys.stderr.write("podlaw: this command is for editors to start: see docs/rule-language.md#editors\n")
-        return 2
+        raise InputError(["this command is for editors to start: see docs/rule-language.md#editors"])
     RuleServer().run()
     return 0

@@ -44,7 +44,6 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     serve_options.log(parser.add_argument_group("log"))
     serve_options.stop(parser.add_argument_group("stop"))
     serve_options.decision_log(parser.add_argument_group("decision log"))
-    parser.set_defaults(also_rules=())  # the webhook has one version of the policy
 
 
 COMMAND: Final = Command(

@@ -4,6 +4,7 @@ import json
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
+from podlaw.cli.output.admission_steps import plain_lines, section
 from podlaw.cli.output.short_sizes import short_list, short_size
 from podlaw.cli.output.style import Style
 from podlaw.manifests.json_path import at
@@ -33,10 +34,8 @@ def total_lines(answer: Answer, verdict: pb.Verdict, style: Style) -> Iterator[s
     if total_amounts == single_amounts and len(container_names(answer.subject.value)) == 1:
         return
 
-    yield f"  {style.painted('Totals of the Pod, as the scheduler and quotas count them', 'bold')}"
-    for requirement, by_resource in totals.items():
-        if by_resource:
-            yield from style.paragraph(f"{requirement}: {short_list(by_resource)}", 4, 2)
+    lines = (f"{requirement}: {short_list(amounts)}" for requirement, amounts in totals.items() if amounts)
+    yield from section("Totals of the Pod, as the scheduler and quotas count them", plain_lines(lines), style)
 
 
 def storage_lines(verdict: pb.Verdict, ask: Ask, style: Style, kubelet_config: str = "") -> Iterator[str]:

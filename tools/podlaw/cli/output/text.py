@@ -5,7 +5,7 @@ import re
 import shlex
 import sys
 from collections.abc import Callable, Iterable
-from typing import Final
+from typing import Final, TextIO
 
 _COMMAND: Final = re.compile(r"(?<=#)#(?=\w*\[)")
 """The second character of ``##[`` or ``##vso[``, which CI runners take for a command anywhere in a line."""
@@ -39,9 +39,9 @@ def _escape_unprintable(character: str, to_literal: Callable[[str], str]) -> str
     return to_literal(character)[1:-1]  # without the quotes
 
 
-def write_lines(lines: Iterable[str]) -> None:
-    """Write lines to standard output as they are."""
-    sys.stdout.writelines(f"{line}\n" for line in lines)
+def write_lines(lines: Iterable[str], stream: TextIO | None = None) -> None:
+    """Write lines as they are, by default to standard output."""
+    (stream or sys.stdout).writelines(f"{line}\n" for line in lines)
 
 
 def write_errors(errors: Iterable[str]) -> None:

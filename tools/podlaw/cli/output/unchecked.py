@@ -36,7 +36,7 @@ def unchecked_notices(answers: Iterable[Answer], documents: Documents, detail: i
 
 def _notices_of_answers(answers: Sequence[Answer], documents: Documents, detail: int) -> Iterator[Notice]:
     """Yield a notice for each object that was evaluated without an error, but does not count as checked."""
-    ids_without_unit = left_open_by_neighbours(answers, documents)
+    without_unit = left_open_by_neighbours(answers, documents)
     seen: set[tuple[str, str]] = set()
     for answer in answers:
         if not answer.reason or answer.errors:
@@ -48,13 +48,13 @@ def _notices_of_answers(answers: Sequence[Answer], documents: Documents, detail:
             continue
         seen.add(key)
 
-        unit = "" if id(answer) in ids_without_unit else answer.unit
+        unit = "" if answer in without_unit else answer.unit
         notice = Notice(answer.title, answer.reason, subject.place, unit=unit, identity=subject.identity)
         yield replace(notice, name=answer.doubt, fails=answer.fails_for_doubt)
 
 
-def left_open_by_neighbours(answers: Sequence[Answer], documents: Documents) -> set[int]:
-    """Return the ``id`` of each answer about a quota whose total only other units leave unknown."""
+def left_open_by_neighbours(answers: Sequence[Answer], documents: Documents) -> set[Answer]:
+    """Return each answer about a quota whose total only other units leave unknown."""
     open_quotas = []
     incomplete_units = {notice.unit for notice in documents.unchecked}
     for answer in answers:
@@ -67,7 +67,7 @@ def left_open_by_neighbours(answers: Sequence[Answer], documents: Documents) -> 
 
     if not incomplete_units:
         return set()
-    return {id(quota) for quota in open_quotas if quota.unit not in incomplete_units}
+    return {quota for quota in open_quotas if quota.unit not in incomplete_units}
 
 
 def notice_lines(sign: str, notices: Iterable[Notice], style: Style, detail: int) -> Iterator[str]:
@@ -103,9 +103,10 @@ def _group_lines(sign: str, group: list[Notice], style: Style, detail: int) -> I
         yield from style.paragraph(first.name, 4)
 
 
-def _count_objects(notices: Iterable[Notice]) -> int:
+def _count_objects(notices: Sequence[Notice]) -> int:
     """Count a workload once, with all its Pods and claims."""
-    return len({(notice.unit, notice.identity or id(notice)) for notice in notices})
+    objects = {(notice.unit, notice.identity) for notice in notices if notice.identity}
+    return len(objects) + sum(not notice.identity for notice in notices)
 
 
 def unchecked_texts(documents: Documents) -> list[str]:

@@ -6,7 +6,7 @@ from pathlib import Path
 from string import ascii_letters
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.json_path import Steps, at, items_at, leaves
+from podlaw.manifests.json_path import Steps, at, children, leaves
 from podlaw.manifests.units.subjects import FieldInFile
 from podlaw.repositories.inputs.files import Files, documents_in
 
@@ -122,6 +122,5 @@ def _scalars(values: Any) -> Iterator[tuple[Steps, Steps, str]]:
 def all_paths(value: Any, path: Steps = ()) -> Iterator[Steps]:
     """Yield the path of a value, and those of all that it contains."""
     yield path
-    children = value.items() if isinstance(value, dict) else enumerate(items_at(value))
-    for step, child in children:
+    for step, child in children(value):
         yield from all_paths(child, (*path, step))
