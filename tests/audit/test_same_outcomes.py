@@ -11,7 +11,8 @@ from podlaw.cli.audits import units
 from podlaw.manifests.json_path import changed
 from podlaw.workloads import local_client
 from tests.audit.objects import ANNOTATED_POD, BOUNDS, DEFAULTED, LARGE, NEEDS_300M, ORDERS, replica, save, stored
-from tests.builders import container, deployment, limit_range, node, pod, quota, within
+from tests.builders import container, deployment, limit_range, manifest, node, pod, quota, within
+from tests.rule_folders import write
 from tests.situations import SITUATIONS, list_situations
 
 SEED = 171
@@ -391,3 +392,20 @@ def test_a_template_beside_a_large_export_is_a_gap(podlaw, tmp_path, monkeypatch
     (tmp_path / "in/web.yaml").write_text(template)
     (tmp_path / "podlaw.yaml").write_text(settings or "{}")
     assert podlaw("audit", "-f", "in").status == podlaw("evaluate", "-f", "in").status == status
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize(("deployers", "status"), [(1, 1), (0, 0)])
+def test_a_deployer_can_move_a_template(podlaw, tmp_path, monkeypatch, command, deployers, status):  # noqa: PLR0913, PLR0917
+    monkeypatch.setattr(units, "_MAX_PLAIN_BYTES", 0)
+    monkeypatch.chdir(tmp_path)
+    spec = {
+        "path": "./in/apps",
+        "targetNamespace": "shop",
+        "sourceRef": {"kind": "GitRepository", "name": "flux-system"},
+    }
+    flux = manifest("Kustomization", "apps", "kustomize.toolkit.fluxcd.io/v1", spec=spec)
+    save(tmp_path / "in/export.yaml", stored(BOUNDS), stored(pod()), *[flux] * deployers)
+    template = yaml.safe_dump(within("blog", deployment())) + "{% if large %}\n{{ resources }}\n{% endif %}\n"
+    write(tmp_path, {"in/apps/web.yaml": template})
+    assert podlaw(command, "-f", "in").status == status

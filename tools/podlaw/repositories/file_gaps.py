@@ -1,7 +1,7 @@
 """Notes the gaps that are files or folders: templates, what does not render, and patches that were skipped."""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -13,6 +13,7 @@ from podlaw.repositories.dividing.planning import Planner
 from podlaw.repositories.dividing.units import UnitReader, Units, UnreadJob
 from podlaw.repositories.dividing.unread_objects import Unread, role_of, scan_chart, scan_kustomizations, scan_template
 from podlaw.repositories.inputs.files import Files, real
+from podlaw.repositories.inputs.settings import Settings
 from podlaw.repositories.renderers.charts import with_local_dependencies
 from podlaw.repositories.renderers.kustomizations import Kustomization
 
@@ -33,7 +34,8 @@ class FileGaps:
         """Give each notice about such a gap what it holds."""
         for unit in units.all:
             for notice in [notice for notice in unit.unchecked if notice.name == GAP]:
-                self._note_template(unit, notice)
+                place = partial(self._place, namespace=self._reader.namespace, notice=notice)
+                note_template(unit, notice, self._settings, place)
 
         # A chart that renders with one of its values files only needs that file.
         working_charts = {unit.tried_chart for unit in units.rendered if unit.subjects}
@@ -43,16 +45,6 @@ class FileGaps:
 
         if not self._settings.render:
             self._note_skipped_patches(units)
-
-    def _note_template(self, unit: Documents, notice: Notice) -> None:
-        # The reader has marked its constraints as missing, but without a look at its deployers.
-        stale = {missing.reason for missing in unit.missing_constraints if missing.file == notice.file}
-        unit.missing_constraints = [missing for missing in unit.missing_constraints if missing.reason not in stale]
-        unit.state.missing_objects = {key: why for key, why in unit.state.missing_objects.items() if why not in stale}
-
-        file = real(notice.file)
-        unread = self._place(scan_template(file, Files.data(file)), file, self._reader.namespace, notice)
-        note_gap(unit, notice, unread, advise_exclusion(notice.file, self._settings))
 
     def _note_job(self, unread_job: UnreadJob) -> None:
         job, unit, notice = unread_job
@@ -104,3 +96,17 @@ class FileGaps:
             )
             changed_files = {(real(item.file), role_of(item)) for item in changed}
             yield from (item for item in scanned if (item.file, item.role) in changed_files)
+
+
+def note_template(
+    unit: Documents, notice: Notice, settings: Settings, place: Callable[[Iterable[Unread], Path], list[Unread]]
+) -> None:
+    """Give the notice about a template what it holds. ``place`` says where deployers can put the objects of a file."""
+    # The reader has marked its constraints as missing, but without a look at its deployers.
+    stale = {missing.reason for missing in unit.missing_constraints if missing.file == notice.file}
+    unit.missing_constraints = [missing for missing in unit.missing_constraints if missing.reason not in stale]
+    unit.state.missing_objects = {key: why for key, why in unit.state.missing_objects.items() if why not in stale}
+
+    file = real(notice.file)
+    unread = place(scan_template(file, Files.data(file)), file)
+    note_gap(unit, notice, unread, advise_exclusion(notice.file, settings))

@@ -94,8 +94,6 @@ class Documents:
     # How a unit relates to the others. `podlaw.repositories` fills these in.
     name: str = ""
     """The name of this unit, if the input has several."""
-    path: str = ""
-    """What names its environment, if its name says more: ``web/prod`` for ``web/prod in cluster eu``."""
     clusters: frozenset[str] = frozenset()
     """The clusters that Argo CD or Flux deploys the unit to; none if that is unknown."""
     used_elsewhere: set[str] = field(default_factory=set)
@@ -104,6 +102,8 @@ class Documents:
     """The files and units whose constraints are for another environment, such as ``limits/dev`` for ``web/prod``."""
     split_from: str = ""
     """``plain files`` for the unit ``plain files for prod``. That unit has kept the constraints."""
+    environment: str = ""
+    """``prod`` for that unit."""
     doubtful_constraints: list[DoubtfulConstraints] = field(default_factory=list, repr=False)
     constrained_namespaces: Collection[str] = field(default=(), repr=False)
     occupied_namespaces: Collection[str] = field(default=(), repr=False)

@@ -1,9 +1,12 @@
 """Finds what ``podlaw audit`` reads; what comes from a cluster or standard input becomes a file first."""
 
 import argparse
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Final
 
+from podlaw.audit.decoding import objects_in
+from podlaw.audit.files import Part
 from podlaw.audit.manifest_rows import input_rows
 from podlaw.audit.question import Question
 from podlaw.audit.rows import Tally
@@ -17,9 +20,10 @@ from podlaw.manifests.json_path import text_at
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
 from podlaw.manifests.problems.notices import GAP
 from podlaw.manifests.units.contents import Documents
-from podlaw.repositories.dividing.gaps import advise_exclusion, note_gap
-from podlaw.repositories.dividing.unread_objects import scan_template
-from podlaw.repositories.inputs.files import Files
+from podlaw.manifests.units.subjects import Subject
+from podlaw.repositories.deployers.gitops import DEPLOYER_GROUPS, is_deployer
+from podlaw.repositories.dividing.unread_objects import Unread
+from podlaw.repositories.file_gaps import note_template
 from podlaw.repositories.inputs.settings import Settings
 from podlaw.workloads.gaps import mark_gaps
 from podlaw.workloads.unit_versions import nodes_of_units
@@ -58,13 +62,18 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     return collected
 
 
-def left_out_rows(left_out: Documents, question: Question, settings: Settings) -> Tally:
+def left_out_rows(left_out: Documents, parts: Sequence[Part], question: Question, settings: Settings) -> Tally:
     """Return the rows about the files that were set aside. Which gaps fail depends on the constraints of the others."""
-    for notice in left_out.unchecked:
-        file = Path(notice.file)
-        if notice.name == GAP and not settings.excludes(file):
-            unread = list(scan_template(file, Files.data(file)))
-            note_gap(left_out, notice, unread, advise_exclusion(file, settings))
+    templates = [notice for notice in left_out.unchecked if notice.name == GAP]
+    may_be_moved = bool(templates) and any(map(_has_deployer, parts))
+
+    def place(unread: Iterable[Unread], _file: Path) -> list[Unread]:
+        """An audit of plain files follows no deployer, so any may move the objects of a template."""
+        return [item._replace(namespace=EVERYWHERE) if may_be_moved else item for item in unread]
+
+    for notice in templates:
+        if not settings.excludes(Path(notice.file)):
+            note_template(left_out, notice, settings, place)
 
     left_out.ignored = settings.ignored
     left_out.occupied_namespaces = [EVERYWHERE]  # the Pods have yet to be read
@@ -73,6 +82,11 @@ def left_out_rows(left_out: Documents, question: Question, settings: Settings) -
     }
     left_out.unchecked = mark_gaps(left_out, Sides(question).last_policy.has_rejecting_house_rules)
     return input_rows(left_out, _NO_CLUSTER)
+
+
+def _has_deployer(part: Part) -> bool:
+    objects = objects_in(part, lambda text: any(group.encode() in text for group in DEPLOYER_GROUPS))
+    return any(is_deployer(Subject(kind, value, "", "")) for value, kind, _ in objects)
 
 
 def _read_node_name(file: Path) -> str:
