@@ -42,6 +42,12 @@ def test_a_pod_is_evaluated_and_comes_back_whole(policy, name):
     assert response.verdict.pod.text.count('"f:a"') == UNREAD[name].count('"f:a"')
 
 
+def test_deeply_nested_lists_in_the_place_of_containers_are_an_error_of_the_request(policy):
+    text = json.dumps(pod(initContainers="DEEP")).replace('"DEEP"', "[" * 3000 + "]" * 3000)
+    with pytest.raises(RequestError, match=r"initContainers\[0\]: must be an object"):
+        evaluate(pb.EvaluateRequest(pod={"text": text}), policy)
+
+
 def test_a_list_that_rules_read_keeps_its_limit(policy):
     with pytest.raises(RequestError) as raised:
         evaluate(pb.EvaluateRequest(pod={"text": VOLUMES}), policy)

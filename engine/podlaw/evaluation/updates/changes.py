@@ -1,12 +1,11 @@
 """Finds what an update does to the amounts at one path of an object."""
 
 from collections.abc import Iterator
-from contextlib import suppress
 from fractions import Fraction
 from typing import Any, Final, NamedTuple
 
 from podlaw.engine.syntax.outline import Move
-from podlaw.engine.values.quantity import QuantityError, parse
+from podlaw.engine.values.quantity import try_parse
 from podlaw.manifests.json_path import Steps, text_at
 
 _ELEMENT: Final = Fraction(1)
@@ -65,7 +64,9 @@ def _read(value: Any, path: tuple[str, ...], steps: Steps = (), owner: str = "")
     elif path:
         if isinstance(value, dict):
             yield from _read(value.get(path[0]), path[1:], (*steps, path[0]), owner)
-    else:
-        for resource, amount in value.items() if isinstance(value, dict) else [("", value)]:
-            with suppress(QuantityError):
-                yield Amount(steps, owner, resource), parse(str(amount)).exact
+    elif isinstance(value, dict):  # a resource list
+        for resource, text in value.items():
+            if (quantity := try_parse(text)) is not None:
+                yield Amount(steps, owner, resource), quantity.exact
+    elif (quantity := try_parse(value)) is not None:
+        yield Amount(steps, owner, ""), quantity.exact

@@ -14,8 +14,7 @@ from podlaw.workloads.placing.pod_identity import bound_node
 class FullNodes:
     """What was free for earlier new Pods that named no node, by node and resource."""
 
-    def __init__(self, room: SharedRoom) -> None:
-        self._room = room
+    def __init__(self) -> None:
         self._free: dict[str, dict[str, Fraction]] = defaultdict(dict)
 
     def remember(self, node: Node, result: pb.PodOnNode) -> None:
@@ -26,13 +25,9 @@ class FullNodes:
             return  # an incomplete Node may have more than it lists
         self._free[node.name].update((row.resource, parse(row.free).exact) for row in result.fit.resources)
 
-    def is_too_small(self, node: Node, requests: Mapping[str, Fraction]) -> bool:
-        """Whether a node is known to have no room for a Pod, even without other new Pods."""
-        return any(requests.get(resource, free) > free for resource, free in self._free[node.name].items())
-
-    def is_full(self, node: Node, requests: Mapping[str, Fraction]) -> bool:
-        """Whether a node is known to have no room for a Pod beside the new Pods so far."""
+    def is_full(self, node: Node, requests: Mapping[str, Fraction], room: SharedRoom) -> bool:
+        """Whether a node is known to have no room for a Pod beside the new Pods in ``room``."""
         for resource, free in self._free[node.name].items():
-            if resource in requests and requests[resource] + self._room.taken(node.name, resource) > free:
+            if resource in requests and requests[resource] + room.taken(node.name, resource) > free:
                 return True
         return False

@@ -6,7 +6,7 @@ has a finding about the Pod that is left over.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 from typing import Any, Final
 
@@ -29,8 +29,6 @@ _NOT_TOLERATED: Final = (
     "does not tolerate the taints of the Nodes that it selects, so the DaemonSet creates no Pod there; "
     "check spec.taints of these Nodes, and add a toleration for each taint that is meant to stay"
 )
-
-_LacksRoom = Callable[[FullNodes, Node, Mapping[str, Fraction]], bool]
 
 
 class NodeSearch:
@@ -71,18 +69,15 @@ class NodeSearch:
         self._requests = self._requests or requested_in(result)
         return result
 
-    def beside_new_pods(self, nodes: Sequence[Node]) -> Iterator[pb.PodOnNode]:
-        """Yield the results for the nodes that may have room beside the new Pods so far."""
-        return self._try_each(nodes, FullNodes.is_full)
-
     def on_its_own(self, nodes: Sequence[Node]) -> Iterator[pb.PodOnNode]:
         """Yield the results for the nodes that may have room without other new Pods."""
-        return self._try_each(nodes, FullNodes.is_too_small)
+        return self.beside(SharedRoom(), nodes)
 
-    def _try_each(self, nodes: Sequence[Node], lacks_room: _LacksRoom) -> Iterator[pb.PodOnNode]:
+    def beside(self, room: SharedRoom, nodes: Sequence[Node]) -> Iterator[pb.PodOnNode]:
+        """Yield the results for the nodes that may have room beside the new Pods so far."""
         full_nodes = self._full_nodes
         for node in nodes:
-            if full_nodes is None or node.name in self._gone or not lacks_room(full_nodes, node, self._requests):
+            if full_nodes is None or node.name in self._gone or not full_nodes.is_full(node, self._requests, room):
                 yield self.try_on(node)
 
 
@@ -93,7 +88,7 @@ class NodeFiller:
         self._nodes = nodes
         self._trials = trials
         self._room = room
-        self._full_nodes = FullNodes(room)
+        self._full_nodes = FullNodes()
         self._selected: dict[str, list[Node]] = {}
 
     def place(self, subject: Subject, count: int, *, is_fixed: bool = False) -> pb.PodOnNode:
@@ -147,7 +142,7 @@ class NodeFiller:
 
     def fill(self, subject: Subject, search: NodeSearch, nodes: Sequence[Node], count: int) -> pb.PodOnNode:
         """Fill the nodes in order with ``count`` Pods, and return what happens on the first one with room."""
-        hosts, missing = self._take_room(search.beside_new_pods(nodes), count)
+        hosts, missing = self._take_room(search.beside(self._room, nodes), count)
         best = hosts[0] if hosts else next(filter(has_room, search.on_its_own(nodes)), None)
         if best is None:
             return _explain_no_room(subject, search, nodes)

@@ -74,7 +74,7 @@ class UpdatePlanner(NamedTuple):
         requests = self._to_amounts(self.requests)
         slots = [count_slots(host, requests) for host in own]
         # An old Pod may fit on a node that is too full for a new one.
-        results = map(self.search.try_on, nodes) if added_old_pods else self.search.beside_new_pods(nodes)
+        results = map(self.search.try_on, nodes) if added_old_pods else self.search.beside(self.room, nodes)
 
         hosts = []
         while _slots_left_at_worst(slots, added_old_pods) < new_count:
