@@ -187,7 +187,8 @@ def merge_patch(spec):
         (merge_patch(sized("3Gi")), "not checked"),
         (json_patch("Kustomization", "other", "/spec/targetNamespace", "shop"), "admitted"),
         (json_patch("Kustomization", "web", "/spec/timeout", "5m"), "admitted"),
-        (merge_patch({"patches": [json_patch("HelmRelease", ".*", "/spec/timeout", "5m")]}), "admitted"),
+        (merge_patch({"patches": [json_patch("HelmRelease", ".*", "/spec/timeout", "5m")]}), "not checked"),
+        (merge_patch({"timeout": "5m"}), "admitted"),
     ],
 )
 def test_an_unapplied_patch_of_a_child(repository, patch, expected):

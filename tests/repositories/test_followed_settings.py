@@ -6,6 +6,7 @@ from tests.builders import manifest
 from tests.repositories.deployed_shops import SHOP, argo, chart, flux, limits, outcomes, overlay, release, sized, web
 from tests.repositories.flux_judge.judging import GIT
 from tests.repositories.flux_judge.layouts import dump
+from tests.repositories.manifests import rejections
 from tests.rule_folders import house
 
 pytestmark = pytest.mark.renderers
@@ -71,6 +72,21 @@ def test_a_setting_is_followed(repository, setting):
     ran = repository(SETTINGS[setting]("512Mi"), "-o", "json")
     assert (ran.status, outcomes(ran)) == (0, ["admitted"]), ran
     assert '"notChecked": []' in ran.out
+
+
+@pytest.mark.parametrize(
+    ("setting", "file"),
+    [
+        ("patches in .argocd-source.yaml", "web/.argocd-source.yaml"),
+        (".argocd-source.yaml", "charts/web/.argocd-source.yaml"),
+        ("kustomize.patches", "apps/web.yaml"),
+        ("values of a HelmRelease", "apps/web.yaml"),
+        ("the file of an image updater", "charts/web/templates/web.yaml"),
+    ],
+)
+def test_a_rejection_names_the_file_that_sets_the_amount(repository, setting, file):
+    ran = repository(SHOP | SETTINGS[setting]("2Gi"), "-o", "sarif")
+    assert {name for name, _line in rejections(ran)} == {file}
 
 
 @pytest.mark.parametrize(("count", "status"), [(8, 1), ("8", 1), (3, 0)])

@@ -154,6 +154,21 @@ RENDERED = {
         "apps/web.yaml",
         argo("charts/web", helm={"valueFiles": ["env/none.yaml"], "ignoreMissingValueFiles": True}),
     ),
+    "the helm of an Application is a list": Case(
+        SHOP | chart() | argo("charts/web", helm=[{"values": "memory: 8Gi"}]),
+        "apps/web.yaml",
+        argo("charts/web", helm={"values": "memory: 1Gi"}),
+    ),
+    "the values of an Application are no text": Case(
+        SHOP | chart() | argo("charts/web", helm={"values": {"memory": "8Gi"}}),
+        "apps/web.yaml",
+        argo("charts/web", helm={"valuesObject": {"memory": "1Gi"}}),
+    ),
+    "the patches of Flux are no list": Case(
+        SHOP | overlay("web", web()) | flux("web", patches=sized("8Gi")["patches"][0]),
+        "apps/web.yaml",
+        flux("web", **sized("1Gi")),
+    ),
     "an Application has a plugin": Case(
         SHOP | overlay("web", web()) | argo("web", plugin={"name": "vault"}),
         "apps/web.yaml",
@@ -243,6 +258,31 @@ def test_one_line_settles_several_gaps(repository):
     ran = repository({"podlaw.yaml": line})
     assert ran.status == 0, ran
     assert "? Deployment shop/web" in ran.out
+
+
+@pytest.mark.parametrize("name", ["later.yaml", "apps/web.yaml"])
+@pytest.mark.renderers
+def test_the_printed_line_accepts_no_later_gap(repository, name):
+    files = SHOP | chart() | release(valuesFrom=FROM_CONFIG_MAP)
+    (line,) = (line.strip() for line in repository(files).out.splitlines() if line.startswith("    ignore: "))
+    assert repository({"podlaw.yaml": line}).status == 0
+
+    later = release(name="later", valuesFrom=FROM_CONFIG_MAP)["apps/later.yaml"]
+    ran = repository({name: f"{files.get(name, '')}---\n{later}"})
+    assert "✗ HelmRelease shop/later" in ran.out
+    assert "? HelmRelease shop/web" in ran.out
+
+    assert "add this after `ignore: [` in podlaw.yaml" in " ".join(ran.out.split())
+    (entry,) = (line.strip() for line in ran.out.splitlines() if line.startswith("    {"))
+    assert repository({"podlaw.yaml": line.replace("ignore: [", f"ignore: [{entry}")}).status == 0
+
+
+def test_the_printed_line_works_from_any_folder(repository, monkeypatch):
+    files = WEB | {"web/a [1].yaml": template(limits()), "web/more.yaml": template(web(name="more"))}
+    (line,) = {line for line in repository(files).out.splitlines() if line.startswith("    ")}
+    assert repository({"podlaw.yaml": line}).status == 0
+    monkeypatch.chdir("web")
+    assert repository({}).status == 0
 
 
 def test_the_printed_line_joins_the_settings_that_exist(repository):
@@ -339,10 +379,17 @@ def test_another_generator_leaves_a_gap(repository):
 
 
 @pytest.mark.renderers
-def test_a_placeholder_is_no_error(repository):
-    ran = repository(SHOP | {"more/kustomization.yaml": "kind: Kustomization\nresources:\n"})
+@pytest.mark.parametrize("text", ["kind: Kustomization\nresources:\n", "", "# to do: a Deployment\n", "---\n", "{}"])
+def test_a_placeholder_is_no_error(repository, text):
+    ran = repository(SHOP | {"more/kustomization.yaml": text})
     assert (ran.status, ran.err) == (0, "")
     assert "?" not in ran.out
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize("text", ["resources: [", "to do", "- all.yaml"])
+def test_a_broken_kustomization_is_no_placeholder(repository, text):
+    assert repository(SHOP | {"more/kustomization.yaml": text}).status == 2
 
 
 @pytest.mark.renderers

@@ -494,9 +494,8 @@ def test_no_case_is_recorded_without_the_limit_range_of_another_unit(repository,
     assert bool(repository(files, command="cases record").out) == is_recorded
 
 
-@pytest.mark.parametrize("text", ["", "# resources: [all.yaml]", "- all.yaml"])
-def test_an_empty_kustomization_is_an_error(repository, text):
-    assert repository(LIMITS | FINE | {"web/kustomization.yaml": text}).status == 2
+def test_an_unreadable_kustomization_is_an_error(repository):
+    assert repository(LIMITS | FINE | {"web/kustomization.yaml": "- all.yaml"}).status == 2
     assert repository({"podlaw.yaml": "exclude: [web]"}).status == 0
 
 

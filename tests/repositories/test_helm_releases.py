@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.repositories.gitops import FILES, flux, kustomizations, quota
+from tests.repositories.gitops import FILES, argo, flux, kustomizations, quota
 from tests.repositories.manifests import CHART, deployment, limit_range, words
 
 pytestmark = pytest.mark.renderers
@@ -39,7 +39,6 @@ def test_a_chart_that_flux_gets_admitted_passes_a_strict_run(repository, command
         pytest.param({"web.yaml": release(targetNamespace="${TEAM}")}, id="variable"),
         pytest.param({"source.yaml": FILES["source.yaml"].replace("main", "old")}, id="other branch"),
         pytest.param({"source.yaml": ""}, id="no source"),
-        pytest.param({"second.yaml": release("second")}, id="two releases"),
         pytest.param({"podlaw.yaml": "units: [{paths: [chart], release: web, namespace: a}]"}, id="other namespace"),
         pytest.param(
             {"web.yaml": "", "apps/shop/web.yaml": release(), "app.yaml": json.dumps(flux(targetNamespace="shop"))},
@@ -70,9 +69,10 @@ def test_the_chart_is_checked_in_the_namespace_of_its_release(repository, most, 
     assert ran.status == repository({}, "--strict").status == status, ran.out
 
 
-def test_a_chart_keeps_the_constraints_that_name_no_namespace(repository):
+@pytest.mark.parametrize(("options", "status"), [([], 1), (["-n", "shop"], 1), (["-n", "team"], 0)])
+def test_a_chart_keeps_the_constraints_that_name_no_namespace(repository, options, status):
     files = CHECKOUT | {"web.yaml": release(targetNamespace="shop"), "quota.yaml": quota("1Gi")}
-    assert repository(files, "-f", ".", "-n", "team").status == 1
+    assert repository(files, *options).status == status
 
 
 def test_the_settings_can_declare_several_releases(repository):
@@ -103,17 +103,20 @@ RIVALS = {"api/dev": [deployment("4Gi", "api", "shop")], "api/prod": [deployment
 def test_another_environment_does_not_fail_a_release(repository, folder, files):
     ran = repository(released_from(folder) | files)
     assert ran.status == 0, ran.out
-    assert "? HelmRelease" in words(ran), ran.out
+    assert f"✓ chart:shop-web via {folder} 1 admitted" in words(ran), ran.out
 
 
 @pytest.mark.parametrize(
-    "files",
-    [kustomizations({"limits/us": [TIGHT], "limits/eu": [ROOMY]}), {"limits/us.yaml": TIGHT, "limits/eu.yaml": ROOMY}],
+    ("files", "outcome"),
+    [
+        (kustomizations({"limits/us": [TIGHT], "limits/eu": [ROOMY]}), "not checked"),
+        ({"limits/us.yaml": TIGHT, "limits/eu.yaml": ROOMY}, "rejected"),  # plain files are applied together
+    ],
 )
-def test_another_region_may_reject_a_release(repository, files):
+def test_another_region_may_reject_a_release(repository, files, outcome):
     ran = repository(released_from("apps/eu") | files)
     assert "LimitRange tight allows at most 1Gi" in words(ran)
-    assert "✗ chart 1 not checked" in words(ran)
+    assert f"✗ chart:shop-web via apps/eu 1 {outcome}" in words(ran)
 
 
 @pytest.mark.parametrize(
@@ -130,9 +133,9 @@ def test_its_own_environment_rejects_a_release(repository, files):
     assert ran.status == 1, ran.out
 
 
-@pytest.mark.parametrize("units", ["[]", "[{paths: [chart], release: shop-web, namespace: shop}]"])
 @pytest.mark.parametrize(("environment", "status"), [("dev", 1), ("prod", 0)])
-def test_only_its_own_environment_lets_a_release_pass(repository, units, environment, status):
+def test_only_its_own_environment_lets_a_release_pass(repository, environment, status):
+    units = "[{paths: [chart], release: shop-web, namespace: shop}]"
     files = {f"limits/{environment}.yaml": ROOMY, "podlaw.yaml": f"units: {units}"}
     ran = repository(released_from("apps/prod") | files, "--strict")
     assert ran.status == status, ran.out
@@ -278,3 +281,56 @@ def test_a_release_beside_a_limit_range_has_one_answer(repository, command, spec
     files = {"web.yaml": release(targetNamespace="shop", **spec), "limits.yaml": ROOMY}
     ran = repository(CHECKOUT | files, "--strict", command=command)
     assert ran.status == status, ran.out
+
+
+# A chart that reads its namespace
+
+BY_NAMESPACE = {
+    "chart/templates/web.yaml": deployment('{{ if eq .Release.Namespace "default" }}1Gi{{ else }}2Gi{{ end }}')
+}
+ENVIRONMENTS = {"limits/dev.yaml": ROOMY, "limits/prod.yaml": TIGHT}
+WITHOUT_SOURCE = {"sourceRef": {"kind": "GitRepository", "name": "flux-system"}}
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        pytest.param(released_from("apps/prod") | ENVIRONMENTS, id="environments"),
+        pytest.param({"web.yaml": release(targetNamespace="shop"), "blog.yaml": release("blog")}, id="two releases"),
+        pytest.param({"web.yaml": release(targetNamespace="shop", chart=WITHOUT_SOURCE)}, id="no GitRepository"),
+        pytest.param(
+            {"web.yaml": release(targetNamespace="shop", chart=WITHOUT_SOURCE, values={"a": 1})}, id="and values"
+        ),
+    ],
+)
+def test_a_release_is_rendered_in_its_namespace(repository, files):
+    ran = repository(CHECKOUT | files | BY_NAMESPACE | {"limits/prod.yaml": TIGHT})
+    assert "✗ Deployment shop/web" in ran.out
+    assert "is 2Gi, but LimitRange tight allows at most 1Gi" in words(ran)
+    assert "-n shop" not in words(ran)
+    assert repository({"limits/prod.yaml": ROOMY}).status == 0
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        pytest.param({"web.yaml": release(targetNamespace="${TEAM}")}, id="variable"),
+        pytest.param({"source.yaml": ""}, id="unknown source"),
+        pytest.param({"web.yaml": json.dumps(argo(path="chart", targetRevision="v1"))}, id="other revision"),
+    ],
+)
+def test_a_chart_that_decides_by_a_namespace_that_it_has_not_got_is_a_gap(repository, files):
+    ran = repository(
+        CHECKOUT | {"web.yaml": release(targetNamespace="shop"), "limits.yaml": TIGHT} | files | BY_NAMESPACE
+    )
+    assert "admitted" not in words(ran)
+    assert ran.status == 1
+
+    only_printing = deployment("1Gi", namespace="{{ .Release.Namespace | quote }}")
+    assert repository({"chart/templates/web.yaml": only_printing}).status == 0
+
+
+def test_a_release_with_an_unknown_source_is_advised_to_add_it(repository):
+    files = {"web.yaml": release(targetNamespace="shop"), "limits.yaml": TIGHT, "source.yaml": ""}
+    assert "its source is not a GitRepository of the input" in words(repository(CHECKOUT | files))
+    assert "✗ 1 rejected" in words(repository(CHECKOUT))

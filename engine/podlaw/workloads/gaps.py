@@ -8,7 +8,8 @@
 A house rule that can reject counts as a constraint in every namespace.
 """
 
-from collections.abc import Callable, Collection
+import json
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 from itertools import product
 
@@ -37,20 +38,18 @@ def mark_gaps(documents: Documents, has_house_rules: Callable[[], bool]) -> list
         for notice in documents.unchecked
         if notice.gap and not is_settled(notice, documents) and fails(notice.gap)
     ]
-    return [
-        _as_failure(notice, documents, is_alone=len(failing) == 1) if notice in failing else notice
-        for notice in documents.unchecked
-    ]
+    return [_as_failure(notice, failing) if notice in failing else notice for notice in documents.unchecked]
 
 
-def _as_failure(notice: Notice, documents: Documents, *, is_alone: bool) -> Notice:
-    """Return the notice about a gap with one line of settings that settles all gaps."""
+def _as_failure(notice: Notice, failing: Sequence[Notice]) -> Notice:
+    """Return the notice about a gap with one line of settings that settles the failing gaps, but no later ones."""
     if notice.gap is None or notice.fails:
         return notice
-    setting = notice.gap.setting if is_alone else None
-    if setting is None:
-        has_key = any(documents.ignored.values())  # each entry of podlaw.yaml has a reason
-        setting = Setting.adding("ignore", f"{{finding: {GAP}, reason: checked elsewhere}}", has_key=has_key)
+    setting = notice.gap.setting
+    if setting is None or len(failing) > 1:
+        names = json.dumps(sorted({other.gap.name for other in failing if other.gap}), ensure_ascii=False)
+        entry = f"{{finding: {GAP}, at: {names}, reason: checked elsewhere}}"
+        setting = Setting.adding("ignore", entry, notice.gap.ignore_style)
     return replace(
         notice,
         text=f"{notice.text}. {setting.advice} {setting.line}",
@@ -62,6 +61,8 @@ def _as_failure(notice: Notice, documents: Documents, *, is_alone: bool) -> Noti
 
 def is_settled(notice: Notice, documents: Documents) -> bool:
     """Whether the settings ignore a notice, or its gap."""
+    if notice.gap and notice.gap.is_accepted:
+        return True
     names = [notice.name]
     if notice.gap:
         names += [GAP, UNAPPLIED_CONSTRAINTS] if notice.gap.constraints else [GAP]

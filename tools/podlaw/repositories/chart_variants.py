@@ -13,9 +13,9 @@ from pathlib import Path
 
 from podlaw.manifests.units.contents import Documents
 from podlaw.repositories.deployers.gitops import is_deployer
-from podlaw.repositories.dividing.planning import Planner
+from podlaw.repositories.dividing.planning import UnitPlan
 from podlaw.repositories.dividing.shared_constraints import SharedConstraints, give_outer_constraints
-from podlaw.repositories.dividing.units import UnitPlan, UnitReader, Units
+from podlaw.repositories.dividing.units import Rendered, UnitReader, Units
 from podlaw.repositories.further_values import further_values, installers
 from podlaw.repositories.inputs.drafts import Draft, JobKey
 from podlaw.repositories.inputs.files import Files, real
@@ -37,9 +37,10 @@ def _key_in_draft(chart: RenderJob) -> JobKey:
 
 
 def render_chart_variants(
-    charts: Iterable[RenderJob], units: Units, planner: Planner, reader: UnitReader, common: SharedConstraints
-) -> list[Documents]:
+    charts: Iterable[RenderJob], units: Units, reader: UnitReader, common: SharedConstraints
+) -> list[Rendered]:
     """Return a unit for each chart and unused values file, under the same constraints as the unit of the chart."""
+    planner = reader.planner
     used_values = {real(name) for plan in units.plans for name in plan.settings.all_values}
     variants = []
     for chart in charts:
@@ -48,9 +49,9 @@ def render_chart_variants(
         for values_file in sorted(possible_values - used_values):
             plan = _plan_variant(chart, values_file, planner.files)
             (variant,) = reader.render([plan])
-            variant.foreign_paths = original.foreign_paths
-            common.apply_to(variant)
-            give_outer_constraints(original, variant)
+            variant.unit.foreign_paths = original.foreign_paths
+            common.apply_to(variant.unit)
+            give_outer_constraints(original, variant.unit)
             variants.append(variant)
     return variants
 

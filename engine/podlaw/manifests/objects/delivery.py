@@ -69,6 +69,8 @@ class Delivery(NamedTuple):
     """What each of the deployers leaves out."""
     clusters: frozenset[str] = frozenset()
     """Where this copy of a file goes, if the file has several deliveries."""
+    is_guess: bool = False
+    """Whether nothing proves that these very objects arrive in the namespace."""
 
     def omits(self, manifest: Any) -> bool:
         """Whether there are deployers, and none of them applies an object."""

@@ -10,7 +10,7 @@ A repository can have several units, which :mod:`.unit_sum` adds up for the repo
 """
 
 from collections import Counter
-from collections.abc import Collection, Container, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -112,10 +112,6 @@ class Documents:
     """The chart, if the unit only tries a values file in its folder. It never runs beside another rendering of it."""
     charts: set[Path] = field(default_factory=set, repr=False)
     """The folders of the charts that Helm was to render for it."""
-    flux_overlay: str = field(default="", repr=False)
-    """Identifies the patches and components that a Flux Kustomization has added to it; "" if there are none."""
-    needless_overlays: Container[str] = field(default=(), repr=False)
-    """The same for all patches in the input that were not applied because they cannot matter. The units share it."""
 
     # What the caller of the `Reader` knows about the input.
     why_empty: str = ""

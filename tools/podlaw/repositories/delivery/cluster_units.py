@@ -5,21 +5,55 @@ If ``web`` goes to the clusters ``eu`` and ``us``, and only ``eu`` has a LimitRa
 """
 
 from collections import defaultdict
-from collections.abc import Container, Hashable, Iterable, Iterator
-from dataclasses import replace
+from collections.abc import Hashable, Iterable
+from pathlib import Path
 
 from podlaw.manifests.units.subjects import LIMITING, QUOTA, Subject, describe_constraint
-from podlaw.repositories.deployers.gitops import Content
-from podlaw.repositories.dividing.units import UnitPlan, UnitReader, Units
+from podlaw.repositories.delivery.deployed import Deployed, Destination
+from podlaw.repositories.dividing.plain_units import PlainFiles
+from podlaw.repositories.dividing.planning import UnitPlan
+from podlaw.repositories.dividing.units import UnitReader, Units
 
 
-class ClusterContents:
-    """What each cluster gets, from pairs of something that is deployed and its cluster."""
+def assign_clusters(units: Units, plain: PlainFiles) -> tuple[Units, dict[Path, set[str]]]:
+    """Set ``unit.clusters``, and divide the units whose clusters differ. Also return those of each plain file."""
+    deployed = Deployed(units, plain.reader)
+    of_argo = (target for target in deployed.known_targets if target.path and not target.is_flux)
+    plain.reader.deployed_by_argo.update(target.folder for target in of_argo)
+    destinations = list(deployed.destinations())
+    clusters_by_file: dict[Path, set[str]] = defaultdict(set)
+    for content, cluster, _ in destinations:
+        content.unit.clusters |= {cluster}
+        if content.path.is_file():
+            clusters_by_file[content.path].add(cluster)
+    if len({destination.cluster for destination in destinations}) <= 1:
+        return units, clusters_by_file
 
-    def __init__(self, destinations: Iterable[tuple[Content, str]]) -> None:
+    contents = _ClusterContents(destinations)
+    units = _copy_for_clusters(units, contents, plain.reader)
+    if clusters_by_file:
+        units = plain.read_units(clusters_by_file, contents.are_alike).with_results(units.results)
+    if deployed.flux_clusters.names:
+        _assign_clusters_of_releases(Deployed(units, plain.reader))
+    return units, clusters_by_file
+
+
+def _assign_clusters_of_releases(deployed: Deployed) -> None:
+    """Give a chart the clusters of the HelmReleases that install it as it was rendered."""
+    for chart, releases in deployed.releases.items():
+        for rendering in deployed.contents.get(chart, ()):
+            clusters = [release.content.unit.clusters for release in releases if release.is_rendered_as(rendering)]
+            if all(clusters):  # otherwise, a release may install the chart in any cluster
+                rendering.unit.clusters = rendering.unit.clusters.union(*clusters)
+
+
+class _ClusterContents:
+    """What each cluster gets."""
+
+    def __init__(self, destinations: Iterable[Destination]) -> None:
         self._constraints: dict[tuple[str, str], dict[Hashable, Subject]] = defaultdict(dict)
         self._users: dict[tuple[str, str], set[Hashable]] = defaultdict(set)
-        for content, cluster in destinations:
+        for content, cluster, _ in destinations:
             for subject in content.subjects:
                 if subject.kind in LIMITING:
                     self._constraints[cluster, subject.namespace][describe_constraint(subject)] = subject
@@ -45,27 +79,22 @@ class ClusterContents:
         return frozenset(constraints), frozenset(self._users[cluster, namespace] if has_quota else ())
 
 
-def copy_for_clusters(units: Units, contents: ClusterContents, reader: UnitReader, declared: Container[str]) -> Units:
+def _copy_for_clusters(units: Units, contents: _ClusterContents, reader: UnitReader) -> Units:
     """Return the units after copying each discovered kustomization for its groups of clusters."""
-    plans = {plan.name: plan for plan in units.plans if plan.name not in declared and plan.jobs[0].kustomizations}
-    changes = []
-    for unit in units.rendered:
+    successors = {}
+    for plan, unit, *_ in units.results:
         groups = contents.group(unit.clusters, unit.used_namespaces)
-        if len(groups) > 1 and unit.name in plans:
-            changes.append((plans[unit.name], list(_copy_plan(plans[unit.name], groups))))
+        if len(groups) > 1 and plan.name not in reader.planner.declared_names and plan.jobs[0].kustomizations:
+            successors[plan.name] = [_copy_plan(plan, clusters) for clusters in groups]
 
-    copies = [plan for _, new in changes for plan in new]
-    rendered = list(reader.render(copies))
-    for plan, unit in zip(copies, rendered, strict=True):
-        unit.clusters = plan.jobs[0].delivery.clusters
-    return units.with_successors(changes, rendered)
+    units = reader.replace_plans(units, successors)
+    clusters_by_copy = {plan.name: plan.jobs[0].delivery.clusters for plans in successors.values() for plan in plans}
+    for unit in units.rendered:
+        unit.clusters = clusters_by_copy.get(unit.name, unit.clusters)
+    return units
 
 
-def _copy_plan(plan: UnitPlan, groups: Iterable[frozenset[str]]) -> Iterator[UnitPlan]:
-    (job,) = plan.jobs
-    for clusters in groups:
-        first, *others = sorted(clusters)
-        suffix = f"cluster {first} and {len(others)} more" if others else f"cluster {first}"
-        settings = replace(plan.settings, name=f"{plan.name} in {suffix}")
-        copy = job._replace(settings=settings, delivery=job.delivery._replace(clusters=clusters))
-        yield plan._replace(settings=settings, jobs=[copy])
+def _copy_plan(plan: UnitPlan, clusters: frozenset[str]) -> UnitPlan:
+    first, *others = sorted(clusters)
+    suffix = f"cluster {first} and {len(others)} more" if others else f"cluster {first}"
+    return plan.copy_as(f"{plan.name} in {suffix}", plan.jobs[0].delivery._replace(clusters=clusters))

@@ -4,33 +4,26 @@ Suppose that a HelmRelease in ``shop`` takes values from a ConfigMap. Its chart 
 that a rejection shows, but no workload of that chart counts as admitted. The gap holds workloads in ``shop``.
 """
 
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from functools import cache
 from itertools import chain
 from pathlib import Path
 
-from podlaw.manifests.objects.delivery import Omission
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
 from podlaw.manifests.problems.notices import UNAPPLIED_PATCH, Notice
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Subject
-from podlaw.repositories.delivery.deployed import Deployed, unapplied_settings
-from podlaw.repositories.delivery.patched_children import may_change_deployment, may_move, may_patch
+from podlaw.repositories.delivery.deployed import Deployed, Deployer, list_possible_folders, unapplied_settings
+from podlaw.repositories.delivery.patched_children import may_move, may_patch
 from podlaw.repositories.deployers.gitops import (
-    BOOTSTRAP_SOURCE,
     MOVING_SETTINGS,
     Content,
     DeployedFolder,
     is_deployer,
     may_change_amounts,
 )
-from podlaw.repositories.deployers.helm_releases import find_releases
 from podlaw.repositories.deployers.settings_in_files import has_other_values, release_settings
-from podlaw.repositories.deployers.target_namespaces import may_lack_namespace
 from podlaw.repositories.dividing.gaps import note_gap, withdraw_admission
-from podlaw.repositories.dividing.planning import Planner
-from podlaw.repositories.dividing.units import UnitReader
 from podlaw.repositories.dividing.unread_objects import Role, Unread, role_of, scan_chart, scan_kustomizations
 from podlaw.repositories.inputs.files import is_within, real
 from podlaw.repositories.inputs.sources import STANDARD_INPUT
@@ -39,36 +32,35 @@ from podlaw.repositories.inputs.sources import STANDARD_INPUT
 class DeployerGaps:
     """The gaps that deployers are, and what deployers mean for the other gaps."""
 
-    def __init__(self, deployed: Deployed, planner: Planner, reader: UnitReader) -> None:
+    def __init__(self, deployed: Deployed) -> None:
         self._deployed = deployed
-        self._planner = planner
-        self._reader = reader
-        self._possible_folders = cache(deployed.list_possible_folders)
+        self._reader = deployed.reader
+        self._scanner = deployed.reader.planner.discovery.kustomizations
+        self._possible_folders = cache(list_possible_folders)
 
-        self._targets: dict[int, list[DeployedFolder]] = defaultdict(list)
-        """The targets of each deployer and HelmRelease, by its ``id``."""
-        for deployer, target in deployed.possible_targets():
-            if target.omission is not Omission.EVERYTHING and deployed.may_be_from_upstream(target):
-                self._targets[id(deployer)].append(target)
-        for release in chain.from_iterable(find_releases(deployed.units).values()):
-            self._targets[id(release.subject)].append(release.chart)
+        self._deployers = []
+        """The deployers and HelmReleases, with those targets that may be in this checkout."""
+        for deployer in deployed.deployers:
+            targets = [item for item in deployer.targets if item.is_selected and deployed.may_be_from_upstream(item)]
+            self._deployers.append(deployer._replace(targets=targets))
+        for release in chain.from_iterable(deployed.releases.values()):
+            self._deployers.append(Deployer(release.subject, release.content, [release.chart]))
+        self._targets = list(dict.fromkeys(target for deployer in self._deployers for target in deployer.targets))
 
     def note_all(self) -> set[Path]:
         """Add to the notice about each such deployer what it deploys. Return the files of those objects."""
         files: set[Path] = set()
-        for unit in self._deployed.units:
-            for deployer in unit.state.objects:
-                unread: list[Unread] = []
-                for target in self._targets.get(id(deployer), ()):
-                    found = list(self._find_misread(deployer, target))
-                    unread += found if self._is_own(target) and deployer.file != STANDARD_INPUT else []
-                if unread:
-                    self._note(unit, deployer, unread)
-                    files.update(item.file for item in unread)
+        for deployer, content, targets, _ in self._deployers:
+            unread: list[Unread] = []
+            for target in targets:
+                found = list(self._find_misread(deployer, target))
+                unread += found if target.may_be_own_source and deployer.file != STANDARD_INPUT else []
+            if unread:
+                self._note(content.unit, deployer, targets, unread)
+                files.update(item.file for item in unread)
         return files
 
-    def _note(self, unit: Documents, deployer: Subject, unread: Sequence[Unread]) -> None:
-        targets = self._targets[id(deployer)]
+    def _note(self, unit: Documents, deployer: Subject, targets: list[DeployedFolder], unread: list[Unread]) -> None:
         notice = next((item for item in unit.unchecked if item.title == deployer.title and item.gap is None), None)
         unit.unchecked = [item for item in unit.unchecked if item is not notice]
 
@@ -81,10 +73,7 @@ class DeployerGaps:
             deployer.title, text, deployer.file, deployer.line, name=UNAPPLIED_PATCH, identity=deployer.identity
         )
         unit.unchecked.append(notice)
-        note_gap(unit, notice, unread, clusters=clusters)
-
-    def _is_own(self, target: DeployedFolder) -> bool:
-        return self._deployed.may_be_from_checkout(target) or target.source_name == BOOTSTRAP_SOURCE
+        note_gap(unit, notice, unread, self._reader.settings, clusters=clusters)
 
     def _find_misread(self, deployer: Subject, target: DeployedFolder) -> Iterator[Unread]:
         """Yield the objects that a target changes in ways that podlaw does not follow. None counts as admitted."""
@@ -98,7 +87,7 @@ class DeployerGaps:
         only_patches = not lacks_values and not may_change_amounts(set(settings) - {"patches", "kustomize.patches"})
         cause = f"podlaw does not apply {', '.join(settings) or 'its values'}"
         for content in contents:
-            subjects = [item for item in _list_relevant(content) if not only_patches or self._may_patch(target, item)]
+            subjects = [item for item in _list_relevant(content) if not only_patches or may_patch(target.overlay, item)]
             if not lacks_values or not self._is_deployed_as_read(content):
                 withdraw_admission(content.unit, subjects, f"{deployer.title} may change it: {cause}")
             yield from self._describe(subjects, content, target, deployer.title)
@@ -109,31 +98,21 @@ class DeployerGaps:
             scanned += scan_chart(target.folder, release_settings(target).namespace, self._reader)
         elif "components" in settings or (has_failed and not contents):
             components = target.overlay.fields.get("components", ())
-            kustomizations = self._planner.discovery.kustomizations.as_flux_builds(target.folder, components)
+            kustomizations = self._scanner.as_flux_builds(target.folder, components)
             scanned += scan_kustomizations(kustomizations, self._reader)
         for item in self._follow(scanned, deployer.title):
             yield item._replace(namespace=_move(item.namespace, target))
 
     def _is_deployed_as_read(self, chart: Content) -> bool:
         """Whether another deployer gives a chart the values that it was rendered with."""
-        targets = (target for target in chain.from_iterable(self._targets.values()) if target.folder == chart.path)
+        targets = (target for target in self._targets if target.folder == chart.path)
         return any(not has_other_values(chart.settings, target) for target in targets)
-
-    def _may_patch(self, target: DeployedFolder, subject: Subject) -> bool:
-        """Whether the patches of a target may change an object, or what a Flux Kustomization deploys."""
-        if subject.kind != "Kustomization":
-            return may_patch(target.overlay, subject)
-        contents = chain.from_iterable(map(self._list_contents, self._deployed.read_targets(subject)))
-        kinds = {item.object_key[0] for content in contents for item in _list_relevant(content)}
-        return may_change_deployment(target.overlay, subject, kinds)
 
     def _list_contents(self, target: DeployedFolder) -> list[Content]:
         """Return what was read of a target; with ``--no-render``, that includes the files of its kustomizations."""
-        # Flux renders the chart of a HelmRelease, but none in a folder.
-        as_read = target._replace(is_flux=False) if target.release else target
-        contents = self._deployed.read_contents(as_read)
+        contents = self._deployed.read_contents(target)
         if not self._reader.settings.render:
-            kustomizations = self._planner.discovery.kustomizations.closure(self._deployed.list_target(as_read))
+            kustomizations = self._scanner.closure(self._deployed.list_target(target))
             files = (file for kustomization in kustomizations for file in kustomization.resources)
             contents += (content for file in files for content in self._deployed.contents.get(file, ()))
         return contents
@@ -143,7 +122,7 @@ class DeployerGaps:
     ) -> list[Unread]:
         found = []
         for subject in subjects:
-            written = "" if may_lack_namespace(subject, content) else subject.namespace
+            written = "" if content.may_lack_namespace(subject) else subject.namespace
             namespace = _move(EVERYWHERE if may_move(target.overlay, subject) else written, target)
             role = role_of(subject)
             found.append(Unread(role, namespace, real(subject.file), subject if role is Role.DEPLOYER else None))
@@ -159,8 +138,8 @@ class DeployerGaps:
         seen: set[Path] = set()
         while waiting:
             deployer = waiting.pop()
-            targets = self._deployed.read_any_targets(deployer)
-            for target in filter(self._is_own, targets):
+            targets = self._deployed.read_targets(deployer) or self._deployed.guess_targets(deployer)
+            for target in (target for target in targets if target.may_be_own_source):
                 contents = [item for item in self._list_contents(target) if item.path not in seen]
                 if target.path:  # else it installs a chart from a registry
                     unread.append(Unread(Role.DEPLOYER, "", real(deployer.file)))
@@ -181,24 +160,20 @@ class DeployerGaps:
 
         ``anchor`` is the file that defines the gap, and ``namespace`` is for what gets none from anywhere.
         """
-        targets = list(dict.fromkeys(chain.from_iterable(self._targets.values())))
-        is_deployed = any(self._certainly_deploys(target, anchor) for target in targets)
+        is_deployed = any(_certainly_deploys(target, anchor) for target in self._targets)
         placed = []
         for item in found:
-            routes = [
-                target
-                for target in targets
-                if any(is_within(file, self._possible_folders(target)) for file in (anchor, item.file))
-            ]
-            namespaces = {_move(item.namespace, target) for target in routes} | (
-                set() if is_deployed else {item.namespace}
-            )
+            namespaces = set() if is_deployed else {item.namespace}
+            for target in self._targets:
+                if any(is_within(file, self._possible_folders(target)) for file in (anchor, item.file)):
+                    namespaces.add(_move(item.namespace, target))
             placed += [item._replace(namespace=name or namespace) for name in namespaces]
         return self._follow(placed, gap)
 
-    def _certainly_deploys(self, target: DeployedFolder, file: Path) -> bool:
-        is_inside = file.parent == target.folder or (target.is_recursive and file.is_relative_to(target.folder))
-        return is_inside and bool(target.path) and self._deployed.is_own_source(target)
+
+def _certainly_deploys(target: DeployedFolder, file: Path) -> bool:
+    is_inside = file.parent == target.folder or (target.is_recursive and file.is_relative_to(target.folder))
+    return is_inside and bool(target.path) and target.is_own_source
 
 
 def _list_relevant(content: Content) -> list[Subject]:

@@ -17,13 +17,12 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.delivery.deployed import Deployed
-from podlaw.repositories.delivery.deployer_follower import follow_deployers
 from podlaw.repositories.delivery.needless_patches import PatchFilter
 from podlaw.repositories.deployers.flux_overlays import describe_build
 from podlaw.repositories.deployers.gitops import DeployedFolder
 from podlaw.repositories.dividing.plain_units import PlainFiles
-from podlaw.repositories.dividing.planning import Planner
-from podlaw.repositories.dividing.units import UnitPlan, UnitReader, Units
+from podlaw.repositories.dividing.planning import UnitPlan
+from podlaw.repositories.dividing.units import Units
 from podlaw.repositories.inputs.files import is_within, real
 from podlaw.repositories.inputs.settings import UnitSettings
 from podlaw.repositories.renderers.rendering import RenderJob
@@ -42,9 +41,9 @@ class _Build(NamedTuple):
 class FluxUnits:
     """Replaces the discovered kustomizations and plain files by what Flux builds from them."""
 
-    def __init__(self, planner: Planner, reader: UnitReader, plain: PlainFiles) -> None:
-        self._planner = planner
-        self._reader = reader
+    def __init__(self, plain: PlainFiles) -> None:
+        self._reader = plain.reader
+        self._planner = planner = plain.reader.planner
         self._plain_files = plain
         self._patch_filter = PatchFilter(planner.discovery)
         self._discovered = replace(planner.layout)
@@ -56,10 +55,9 @@ class FluxUnits:
         known = {job.folder for job in written.jobs} | {real(item.label) for item in self._discovered.plain_sources}
         units = written
         previous: tuple[set[Path], set[Path]] = (set(), set())
-        for _ in range(_MAX_NESTING if self._reader.settings.render else 0):
+        for _ in range(_MAX_NESTING):
             self._note_needless_overlays(units)
-            deployed = follow_deployers(units, self._planner, self._reader)
-            self._note_written_deployers(deployed)
+            deployed = Deployed(units, self._reader)
             builds = self._find_builds(deployed, known)
             failed = self._reader.try_builds([build.job for build in builds.values()])
             builds = {path: build for path, build in builds.items() if path not in failed}
@@ -74,9 +72,9 @@ class FluxUnits:
     def _note_needless_overlays(self, units: Units) -> None:
         """Tell the reader which patches cannot matter. From then on, their deployers count as having none."""
         self._reader.needless_overlays.clear()
-        deployed = follow_deployers(units, self._planner, self._reader)
+        deployed = Deployed(units, self._reader)
         needless, needed = set(), set()
-        for _, target in deployed.all_targets():
+        for target in deployed.known_targets:
             if not target.overlay.digest:
                 continue
             if self._can_skip_build(target, deployed):
@@ -86,37 +84,35 @@ class FluxUnits:
         self._reader.needless_overlays.update(needless - needed)
 
     def _can_skip_build(self, target: DeployedFolder, deployed: Deployed) -> bool:
-        if not deployed.is_own_source(target):
+        if not target.is_own_source:
             return False
         paths = deployed.list_target(target)
         if not paths or not all(map(self._is_in_input, paths)):  # only a build shows a folder that is partly missing
             return False
         return self._patch_filter.are_needless(target.overlay, target.folder)
 
-    def _note_written_deployers(self, deployed: Deployed) -> None:
-        for deployer, content in deployed.deployers:
-            if not content.unit.flux_overlay:
-                self._reader.unpatched_deployers[real(deployer.file), deployer.name].append(deployer)
-
     def _find_builds(self, deployed: Deployed, known: Container[Path]) -> dict[Path, _Build]:
         """Return the builds by their paths. The ``known`` paths are units or plain files already."""
         builds: dict[Path, _Build] = {}
-        for deployer, target in deployed.all_targets():
-            folder, path = target.folder, target.build_path
-            is_built_by_argo = not target.is_recursive and self._planner.discovery.kustomizations.at(folder)
-            if not (target.is_flux or is_built_by_argo) or not deployed.is_own_source(target):
-                continue
-            if path not in builds and self._needs_build(target, deployed.list_target(target), known):
-                flux = describe_build(deployer, target.top, target.overlay)
-                all_kustomizations, excludes = self._planner.discovery.kustomizations, self._reader.settings.excludes
-                if kustomizations := all_kustomizations.as_flux_builds(folder, flux.components, excludes):
-                    name = f"{self._planner.files.label(folder)} via {deployer.name}"
-                    settings = UnitSettings(name, namespace=self._reader.namespace)
-                    builds[path] = _Build(RenderJob(folder, settings, kustomizations, flux=flux), deployer)
+        for deployer in deployed.deployers:
+            for target in deployer.known_targets:
+                if target.build_path in builds or not self._needs_build(target, deployed, known):
+                    continue
+                flux = describe_build(deployer.subject, target.top, target.overlay)
+                scanner, excludes = self._planner.discovery.kustomizations, self._reader.settings.excludes
+                if kustomizations := scanner.as_flux_builds(target.folder, flux.components, excludes):
+                    name = f"{self._planner.files.label(target.folder)} via {deployer.subject.name}"
+                    settings = UnitSettings(name, namespace=self._planner.namespace)
+                    job = RenderJob(target.folder, settings, kustomizations, flux=flux)
+                    builds[target.build_path] = _Build(job, deployer.subject)
         return builds
 
-    def _needs_build(self, target: DeployedFolder, paths: Sequence[Path], known: Container[Path]) -> bool:
+    def _needs_build(self, target: DeployedFolder, deployed: Deployed, known: Container[Path]) -> bool:
         """Whether a target is in the input, belongs to no declared unit, and was not read as Flux builds it."""
+        is_built_by_argo = not target.is_recursive and self._planner.discovery.kustomizations.at(target.folder)
+        if not (target.is_flux or is_built_by_argo) or not target.is_own_source:
+            return False
+        paths = deployed.list_target(target)
         if any(is_within(path, self._declared) for path in paths):
             return False
         in_input = [path for path in paths if self._is_in_input(path)]
@@ -138,18 +134,14 @@ class FluxUnits:
         layout.remove(unused)
         layout.rendered = [*discovered.rendered, *(build.job.folder for build in builds)]
 
-        units = self._plain_files.read_units(destinations={})._replace(plans=written.plans, rendered=written.rendered)
-        for plan in written.plans:
-            is_discovered = plan.name not in self._planner.declared_names
-            if is_discovered and plan.jobs[0].kustomizations and plan.jobs[0].folder in replaced:
-                units = units.without(plan)
-
-        plans = list(self._plan(builds, units))
-        return units._replace(plans=[*units.plans, *plans]).with_rendered(self._reader.render(plans))
+        undeclared = (plan for plan in written.plans if plan.name not in self._planner.declared_names)
+        names = {plan.name for plan in undeclared if plan.jobs[0].kustomizations and plan.jobs[0].folder in replaced}
+        units = self._plain_files.read_units(destinations={}).with_results(written.results).without(names)
+        return units.with_results(self._reader.render(list(self._plan(builds, units))))
 
     def _plan(self, builds: Sequence[_Build], others: Units) -> Iterator[UnitPlan]:
         """Yield a plan for each build. It has the name of its folder, unless something else is read from there."""
-        taken = {plan.name for plan in others.plans} | {unit.name for unit in others.plain}
+        taken = {unit.name for unit in others.all}
         plain_folders = {above for item in self._planner.layout.plain_sources for above in real(item.label).parents}
         by_folder = defaultdict(list)
         for build in builds:
@@ -184,6 +176,6 @@ def _paths_read_by(builds: Iterable[_Build]) -> set[Path]:
 
 def _list_unbuilt_paths(deployed: Deployed, builds: Mapping[Path, Any]) -> Iterator[Path]:
     """Yield the paths that a deployer may take as podlaw has first read them."""
-    for _, target in deployed.possible_targets():
-        if target.build_path not in builds and deployed.may_be_from_checkout(target):
+    for target in deployed.possible_targets:
+        if target.build_path not in builds and target.may_be_from_checkout:
             yield from deployed.list_target(target)

@@ -34,11 +34,6 @@ def _make_selector(kind: str, name: str) -> Selector:
     return Selector(kind if kind.isalnum() else "", name if is_plain_name else "")
 
 
-def may_select_kind(patch: Any, kind: str) -> bool:
-    """Whether a patch may select any object of a kind."""
-    return any(selector.kind in ("", kind) for selector in list_selectors(patch))
-
-
 def may_select(patch: Any, subject: Subject) -> bool:
     """Whether a patch may select the object that a subject is, or is created by."""
     kind, _, name = subject.object_key

@@ -1,10 +1,10 @@
 """Completes a source of an Application as Argo CD does: from the files in its folder, and from its variables."""
 
 import re
+from pathlib import Path
 from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.files.file_types import has_keys
-from podlaw.manifests.json_path import merged
 from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.inputs.checkout import folder_at, top_around
 from podlaw.repositories.inputs.files import Files, real
@@ -33,11 +33,12 @@ class BuildEnvironment(NamedTuple):
         return _VARIABLE.sub(find_value, text)
 
 
-def with_overrides(source: Any, deployer: Subject, name: str, path: str) -> tuple[Any, list[str]]:
-    """Merge the files ``.argocd-source*.yaml`` into a source (``mergeSourceParameters``). Also name unreadable ones."""
+def read_overrides(deployer: Subject, name: str, path: str) -> tuple[dict[Path, Any], list[str]]:
+    """Return what each ``.argocd-source*.yaml`` sets in a source (``mergeSourceParameters``), and unreadable ones."""
     if not path:
-        return source, []
+        return {}, []
     top = top_around(deployer.file)
+    overrides = {}
     unreadable = []
     # Outside of Argo CD's own namespace, the name of an Application begins with its namespace.
     for suffix in ("", f"-{name}", f"-{deployer.namespace}_{name}"):
@@ -45,8 +46,8 @@ def with_overrides(source: Any, deployer: Subject, name: str, path: str) -> tupl
         file = real(folder_at(top, path) / file_name)
         if not has_keys(Files.data(file)):
             continue
-        if file.is_relative_to(top) and (overrides := Files().mapping(file)):
-            source = merged(source, {key: overrides[key] for key in _OVERRIDABLE if key in overrides})
+        if file.is_relative_to(top) and (fields := Files().mapping(file)):
+            overrides[file] = {key: fields[key] for key in _OVERRIDABLE if key in fields}
         else:
             unreadable.append(file_name)
-    return source, unreadable
+    return overrides, unreadable

@@ -23,7 +23,7 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from podlaw.manifests.problems.variables import VARIABLE
-from podlaw.manifests.reach.clusters import LOCAL
+from podlaw.manifests.reach.clusters import LOCAL, are_different
 from podlaw.manifests.reach.folder_names import FOR_ALL, is_environment, without_synonyms
 from podlaw.manifests.units.subjects import ObjectKey
 from podlaw.repositories.deployers.gitops import DeployedFolder
@@ -40,8 +40,11 @@ class Link(NamedTuple):
     target: DeployedFolder
     paths: Sequence[Path]
     """The plain files and rendered folders of the target."""
-    is_guess: bool
-    """Whether the target may be a folder of the same name in another repository."""
+
+    @property
+    def is_guess(self) -> bool:
+        """Whether the target may be a folder of the same name in another repository."""
+        return not self.target.may_be_from_checkout or not (self.target.url or self.target.is_own_source)
 
 
 _LinksBySource = Mapping[Path, Sequence[Link]]
@@ -105,12 +108,15 @@ class FluxClusters:
         return cluster not in self.names or cluster in self._clusters_by_source.get(source, ())
 
     def are_different(self, cluster: str, other: str) -> bool:
-        """Whether the input proves that two of the ``names`` are different clusters."""
+        """Whether two names certainly stand for two clusters."""
+        if cluster not in self.names or other not in self.names:
+            return are_different(cluster, other)
         return any(namesakes.bootstrap_two_clusters for namesakes in self._namesakes(cluster, other))
 
     def seem_different(self, cluster: str, other: str) -> bool:
-        """Whether two of the ``names`` each define their own Flux Kustomization of one name, whatever its path is."""
-        return any(namesakes.have_different_sources for namesakes in self._namesakes(cluster, other))
+        """Whether they are different, or each define their own Flux Kustomization of one name, whatever its path."""
+        have_namesakes = any(namesakes.have_different_sources for namesakes in self._namesakes(cluster, other))
+        return have_namesakes or self.are_different(cluster, other)
 
     def _find_namesakes(self, cluster: str, other: str) -> list[_Namesakes]:
         first, second = self._kustomizations(cluster), self._kustomizations(other)

@@ -6,7 +6,7 @@ and namespace also apply to the added components. So podlaw edits the kustomizat
 """
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from hashlib import sha256
 from pathlib import Path
@@ -14,7 +14,6 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import Steps, at, items_at, text_at
-from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import FieldInFile, Subject
 from podlaw.repositories.inputs.files import real
 
@@ -52,15 +51,12 @@ class FluxOverlay:
     variables: Variables = field(default=Variables({}), compare=False)
     steps: Steps = field(default=(), compare=False)
     """The path of those entries in the deployer."""
+    patch_file: Path | None = field(default=None, compare=False)
+    """The ``.argocd-source*.yaml`` whose patches replace those of the deployer."""
 
     def path_in(self, folder: Path) -> Path:
         """Return the path that stands for the folder with these additions. No file has it."""
         return folder / f"(Flux {self.digest})"
-
-
-def is_needless(overlay: FluxOverlay, units: Iterable[Documents]) -> bool:
-    """Whether ``flux_units`` has found that an overlay cannot change what podlaw evaluates or follows."""
-    return bool(overlay.digest) and any(overlay.digest in unit.needless_overlays for unit in units)
 
 
 def overlay_of(deployer: Subject) -> FluxOverlay:
@@ -89,11 +85,13 @@ def variables_of(spec: Any) -> Variables:
     return Variables(values, are_all=bool(values) and values.keys() == written.keys() and not has_sources)
 
 
-class FluxPatch(NamedTuple):
-    """An entry for the ``patches`` of a kustomization, and the field that has its text."""
+class PatchEntry(NamedTuple):
+    """An entry in a list of patches. Its text is all of ``file``, or the value at ``inline_path`` there."""
 
-    entry: dict[str, Any]
-    written: FieldInFile
+    text: str
+    target: Any
+    file: Path
+    inline_path: Steps = ()
 
 
 class FluxBuild(NamedTuple):
@@ -102,7 +100,7 @@ class FluxBuild(NamedTuple):
     top: Path
     file: Path
     overlay: FluxOverlay
-    patches: Sequence[FluxPatch]
+    patches: Sequence[PatchEntry]
 
     @property
     def components(self) -> Sequence[Any]:
@@ -111,7 +109,9 @@ class FluxBuild(NamedTuple):
 
     def extend(self, fields: dict[str, Any]) -> bytes:
         """Return the text of a kustomization with the added patches and replicas. It has the components already."""
-        patches = [*items_at(fields, "patches"), *(patch.entry for patch in self.patches)]
+        # Like Flux, take only these two keys. A `path` could name any file.
+        added = ({"patch": patch.text, "target": patch.target} for patch in self.patches)
+        patches = [*items_at(fields, "patches"), *added]
         replicas = [*items_at(fields, "replicas"), *items_at(self.overlay.fields, "replicas")]
         return encode(fields | {"patches": patches, "replicas": replicas})
 
@@ -123,7 +123,8 @@ def describe_build(deployer: Subject, top: Path, overlay: FluxOverlay) -> FluxBu
     for number, entry in enumerate(items_at(overlay.fields, "patches")):
         path = (*deployer.path, *overlay.steps, "patches", number, "patch")
         traced = deployer.source.written(path) if deployer.source and deployer.source.written else None
-        # Like Flux, take only these two keys. A `path` could name any file.
-        kept = {"patch": text_at(entry, "patch"), "target": at(entry, ("target",))}
-        patches.append(FluxPatch(kept, traced or FieldInFile(file, path)))
+        if overlay.patch_file:
+            traced = FieldInFile(overlay.patch_file, (0, "kustomize", "patches", number, "patch"))
+        written = traced or FieldInFile(file, path)
+        patches.append(PatchEntry(text_at(entry, "patch"), at(entry, ("target",)), written.file, written.path))
     return FluxBuild(top, file, overlay, patches)

@@ -9,10 +9,15 @@ from typing import Final
 from podlaw.repositories.deployers.gitops import DeployedFolder
 from podlaw.repositories.inputs.files import Files, real
 from podlaw.repositories.inputs.settings import NAME, UnitSettings
+from podlaw.repositories.inputs.sources import SUFFIXES, inside
 
 _NO_PLAIN_PATH: Final = re.compile(r"[$*?\[{]|://")
 """A variable, a pattern or a URL."""
-
+_PRINTED_NAMESPACE: Final = re.compile(
+    rb"\{\{-?\s*(default\s+)?\$?\.Release\.Namespace(\s+\$?\.Values\S+)?"
+    rb"(\s*\|\s*(quote|trunc|trimSuffix)[^|{}]*)*\s*-?\}\}"
+)
+"""An action of a template that only prints the namespace, such as ``{{ .Release.Namespace | quote }}``."""
 _MAX_RELEASE_NAME: Final = 53
 """Helm's limit. Flux shortens a longer name."""
 
@@ -30,6 +35,14 @@ def _find_values_file(target: DeployedFolder, name: str) -> Path | None:
 def has_other_values(checked: UnitSettings, target: DeployedFolder) -> bool:
     """Whether a chart is deployed with other values than it was rendered with, as far as podlaw knows these."""
     return values_files(target) != list(map(real, checked.values)) or target.inline != checked.inline
+
+
+def needs_other_namespace(checked: UnitSettings, target: DeployedFolder) -> bool:
+    """Whether a chart was rendered for another namespace than it is deployed to, and may decide something by it."""
+    if target.namespace in ("", checked.namespace or "default"):
+        return False
+    templates = map(Files.data, inside(target.folder, {*SUFFIXES, ".tpl"}))
+    return any(b".Release.Namespace" in _PRINTED_NAMESPACE.sub(b"", text) for text in templates)
 
 
 def release_settings(target: DeployedFolder) -> UnitSettings:

@@ -13,34 +13,52 @@ that whether the run fails.
 import glob
 import json
 import os
+import re
 from collections.abc import Collection, Iterable
 from dataclasses import replace
 from pathlib import Path
 
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE, MissingConstraints
-from podlaw.manifests.problems.notices import Gap, Notice, Setting
+from podlaw.manifests.problems.notices import Gap, ListStyle, Notice, Setting
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMITING, Subject
 from podlaw.repositories.dividing.unread_objects import Role, Unread
+from podlaw.repositories.inputs.files import Files
 from podlaw.repositories.inputs.settings import Settings
 
 
-def note_gap(
+def note_gap(  # noqa: PLR0913 - what only some gaps have is named
     unit: Documents,
     notice: Notice,
     unread: Collection[Unread],
-    setting: Setting | None = None,
+    settings: Settings,
+    *,
+    file: Path | None = None,
+    excludable: Path | str = "",
     clusters: Collection[str] = (),
 ) -> None:
-    """Add to a notice of a unit what its gap holds. No workload that its constraints may reach counts as admitted."""
+    """Add to a notice of a unit what its gap holds. No workload that its constraints may reach counts as admitted.
+
+    The gap is named after ``file``, by default that of the notice. Excluding ``excludable`` would remove it.
+    """
     if not unread:
         return
 
     def list_namespaces(role: Role) -> frozenset[str]:
         return frozenset(item.namespace or EVERYWHERE for item in unread if item.role is role)
 
+    name = os.path.relpath(file or notice.file, settings.file.parent)
+    if notice.identity:  # of a deployer, which may share its file with others
+        _kind, _namespace, deployer, _place = notice.identity
+        name += f"#{deployer}"
     gap = Gap(
-        list_namespaces(Role.CONSTRAINT), list_namespaces(Role.WORKLOAD), bool(list_namespaces(Role.DEPLOYER)), setting
+        constraints=list_namespaces(Role.CONSTRAINT),
+        workloads=list_namespaces(Role.WORKLOAD),
+        holds_deployer=bool(list_namespaces(Role.DEPLOYER)),
+        name=name,
+        is_accepted=name in settings.accepted_gaps,
+        ignore_style=_find_style("ignore", settings),
+        setting=_advise_exclusion(excludable, settings) if excludable else None,
     )
     unit.unchecked = [replace(other, gap=gap) if other is notice else other for other in unit.unchecked]
     where = f"the {notice.title} {notice.file}" if notice.title.islower() else notice.title
@@ -60,8 +78,15 @@ def withdraw_admission(unit: Documents, subjects: Iterable[Subject], reason: str
             unit.subjects[position] = replace(item, unchecked=item.unchecked or reason)
 
 
-def advise_exclusion(path: Path | str, settings: Settings) -> Setting:
+def _advise_exclusion(path: Path | str, settings: Settings) -> Setting:
     """Return the line of settings that excludes a file or folder."""
     pattern = glob.escape(os.path.relpath(path, settings.file.parent))
     entry = json.dumps(pattern if "/" in pattern else f"./{pattern}")
-    return Setting.adding("exclude", entry, has_key=bool(settings.exclude))
+    return Setting.adding("exclude", entry, _find_style("exclude", settings))
+
+
+def _find_style(key: str, settings: Settings) -> ListStyle:
+    found = re.search(rf'^[^#\n]*\b{key}"?:\s*(\[)?'.encode(), Files.data(settings.file), re.MULTILINE)
+    if found is None:
+        return ListStyle.ABSENT
+    return ListStyle.BRACKETS if found[1] else ListStyle.LINES

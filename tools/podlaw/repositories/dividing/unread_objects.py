@@ -12,12 +12,11 @@ from podlaw.manifests.json_path import text_at
 from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
 from podlaw.manifests.units.subjects import CLAIM, LIMITING, POD, Source, Subject
-from podlaw.repositories.deployers.gitops import DEPLOYER_GROUPS, DEPLOYER_KINDS, is_deployer
-from podlaw.repositories.deployers.helm_releases import installs_from_git
+from podlaw.repositories.deployers.gitops import DEPLOYER_GROUPS, DEPLOYER_KINDS, installs_from_git, is_deployer
 from podlaw.repositories.dividing.units import UnitReader
 from podlaw.repositories.inputs.files import Files, documents_in
 from podlaw.repositories.inputs.sources import SUFFIXES, inside
-from podlaw.repositories.renderers.kustomizations import PATCH_LISTS, Kustomization
+from podlaw.repositories.renderers.kustomizations import Kustomization
 
 _AMOUNTS: Final = re.compile(r"\b(resources|replicas)\b")
 
@@ -95,10 +94,7 @@ def _scan_own_files(kustomization: Kustomization, reader: UnitReader) -> Iterato
             yield from scan_template(file, Files.data(file))
 
     # A patch may set the amounts of an object that is remote.
-    patches = [str(kustomization.fields.get(key.casefold())) for key in PATCH_LISTS]
-    patches += (
-        Files.data(file).decode(errors="replace") for file in kustomization.other_files if file.name in str(patches)
-    )
+    patches = [f"{patch.target} {patch.text}" for patch in kustomization.patches]
     if any(kind in text for text in patches for kind in LIMITING):
         yield Unread(Role.CONSTRAINT, "", kustomization.file)
     if any(map(_AMOUNTS.search, patches)):

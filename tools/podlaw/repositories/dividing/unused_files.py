@@ -8,17 +8,17 @@ from typing import Final
 from podlaw.manifests.problems.notices import UNUSED_CONSTRAINTS, UNUSED_PATCH, Notice
 from podlaw.manifests.units.contents import ASSERTION, Documents
 from podlaw.manifests.units.subjects import LIMITING
-from podlaw.repositories.dividing.planning import Planner
-from podlaw.repositories.dividing.units import UnitPlan, UnitReader, Units
+from podlaw.repositories.dividing.planning import UnitPlan
+from podlaw.repositories.dividing.units import UnitReader, Units
 from podlaw.repositories.inputs.files import Files, real
 from podlaw.repositories.renderers.discovery import InputLayout
 
 _UNLISTED: Final = "no kustomization deploys it: if it is applied by hand, name it with -f"
 
 
-def note_unused_files(units: Units, planner: Planner, reader: UnitReader) -> list[Documents]:
+def note_unused_files(units: Units, reader: UnitReader) -> list[Documents]:
     """Report what no unit uses, and return the manifests among it: they may hold constraints."""
-    plain_unit = units.plain_unit
+    plain_unit, planner = units.plain_unit, reader.planner
     layouts = planner.all_layouts
     unlisted = note_unlisted(layouts, reader, plain_unit)
     plain_unit.unchecked += find_unused_components(layouts, units.plans, planner.files)

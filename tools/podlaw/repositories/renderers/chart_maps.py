@@ -72,7 +72,7 @@ class ChartMap(SourceMap):
     def __init__(self, files: Files, settings: UnitSettings) -> None:
         super().__init__(files)
         self._values = [ValuesFile(real(name)) for name in reversed(settings.values)]
-        self._application = settings.inline.application if settings.inline else None
+        self._inline = settings.inline
 
     def sources(self, output: bytes, chart: Path) -> Iterator[Source]:
         """Yield each object of a rendering, with the functions that trace its fields."""
@@ -133,11 +133,19 @@ class ChartMap(SourceMap):
 
     def _locate_in_application(self, text: bytes, field: FieldPath) -> Location | None:
         """Return where the Application of a release has the amount of a field among its own values."""
-        application = self._application
+        if self._inline is None:
+            return None
+        amount = str(at(decode_object(text), field))
+        overrides = {FieldInFile(file, (0,)): self._files.mapping(file) for file in self._inline.override_files}
+        for place in find_lookalikes(overrides, amount, field):
+            if not place.suffix:  # a bare number there is rather the tag of an image
+                return self._location(place)
+
+        application = self._inline.application
         if application is None or application.source is None:
             return None
         spec = {FieldInFile(real(application.file), (*application.path, "spec")): application.value.get("spec")}
-        for place in find_lookalikes(spec, str(at(decode_object(text), field)), field):
+        for place in find_lookalikes(spec, amount, field):
             origin = application.source.origin  # the Application may itself be rendered
             return origin(place.path) if origin else self._location(place)
         return None

@@ -33,7 +33,7 @@ from podlaw.manifests.reach.folder_names import (
 )
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import is_from_chart
-from podlaw.repositories.deployers.tenants import Tenant, example_of
+from podlaw.repositories.sharing.tenants import Tenant, example_of
 from podlaw.repositories.sharing.unit_index import ConstraintDefinition, UnitIndex, Variant
 
 _DEFAULT_NAMESPACE: Final = "default"

@@ -13,7 +13,7 @@ from collections.abc import Container, Iterator, Sequence
 from podlaw.manifests.reach.folder_names import closeness
 from podlaw.manifests.units.contents import Documents, SharedNamespace
 from podlaw.manifests.units.subjects import QUOTA
-from podlaw.repositories.deployers.tenants import Tenant, tenant_of
+from podlaw.repositories.sharing.tenants import Tenant, tenant_of
 
 
 def share_quotas(units: Sequence[Documents], declared: Container[str]) -> list[SharedNamespace]:
@@ -36,10 +36,8 @@ def share_quotas(units: Sequence[Documents], declared: Container[str]) -> list[S
 def _divide_by_environment(namespace: str, units: list[Documents]) -> list[SharedNamespace]:
     """Return the whole group and, for each quota that applies to only some of its units, a group of those."""
     quotas = {quota.place: quota for unit in units for quota in unit.state.constraints_in(namespace, QUOTA)}
-    groups = {tuple(map(id, units)): units}
-    for quota in quotas.values():
-        under_quota = [unit for unit in units if not unit.is_apart_from(quota)]
-        groups.setdefault(tuple(map(id, under_quota)), under_quota)
+    under_quotas = ([unit for unit in units if not unit.is_apart_from(quota)] for quota in quotas.values())
+    groups = {tuple(unit.name for unit in group): group for group in (units, *under_quotas)}
     return [SharedNamespace(namespace, group) for group in groups.values()]
 
 

@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMITING, ObjectKey, Subject, describe_constraint
-from podlaw.repositories.deployers.tenants import Tenant, tenant_of
 from podlaw.repositories.inputs.settings import UnitSettings
+from podlaw.repositories.sharing.tenants import Tenant, tenant_of
 
 
 class ConstraintDefinition(NamedTuple):
@@ -79,7 +79,7 @@ class UnitIndex:
 
     def share_cluster(self, unit: Documents, owner: Documents) -> bool:
         """Whether Argo CD or Flux certainly deploys both to one cluster."""
-        return not unit.clusters.isdisjoint(self._unambiguous_clusters.get(id(owner), ()))
+        return not unit.clusters.isdisjoint(self._unambiguous_clusters.get(owner.name, ()))
 
     def are_listed_apart(self, unit: Documents, owner: Documents) -> bool:
         """Whether ``podlaw.yaml`` shows that the constraints of an owner do not go with a unit."""
@@ -117,8 +117,8 @@ class UnitIndex:
         return [Variant(variant, has_constraints=variant in names_by_owner) for variant in variants]
 
 
-def _find_unambiguous_clusters(units: Sequence[Documents]) -> dict[int, frozenset[str]]:
-    """Return the clusters of each unit by its ``id``, without the names that may mean several clusters.
+def _find_unambiguous_clusters(units: Sequence[Documents]) -> dict[str, frozenset[str]]:
+    """Return the clusters of each unit by its name, without the names that may mean several clusters.
 
     Each cluster can call itself `in-cluster`. An object that two units define there shows that there are several.
     """
@@ -129,7 +129,7 @@ def _find_unambiguous_clusters(units: Sequence[Documents]) -> dict[int, frozense
     unambiguous = {}
     for unit in units:
         ambiguous = {cluster for cluster, key in _objects_in_clusters(unit) if definitions[cluster, key] > 1}
-        unambiguous[id(unit)] = unit.clusters - ambiguous
+        unambiguous[unit.name] = unit.clusters - ambiguous
     return unambiguous
 
 

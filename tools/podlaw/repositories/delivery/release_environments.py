@@ -1,11 +1,11 @@
 """Guesses from paths which constraints are for the environment of a HelmRelease.
 
 A unit's name decides which constraints it gets, and ``charts/web`` does not say that its HelmRelease is in
-``apps/prod``. So a chart can join the namespace of its release only if there is no environment to choose.
+``apps/prod``. So if there is an environment to choose, the unit of the release is named after that path too.
 
 Suppose that each folder in the second column has a LimitRange ``bounds`` for the namespace of the release:
 
-    HelmRelease in   LimitRanges in            applicable    foreign            needs a unit
+    HelmRelease in   LimitRanges in            applicable    foreign            leaves a choice
     apps             limits                    limits                           no
     apps/prod        limits/dev, limits/prod   limits/prod   limits/dev         yes
     apps/eu          limits/eu, limits/us      limits/eu                        yes
@@ -13,9 +13,10 @@ Suppose that each folder in the second column has a LimitRange ``bounds`` for th
     apps/prod        infra/dev-portal                        infra/dev-portal   yes
 
 In the last row, the LimitRange is also *doubtful*, because ``dev-portal`` may be an application in production.
+If the release has no other, the user settles that doubt by listing it in the unit of the chart.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from itertools import combinations
 from typing import NamedTuple
 
@@ -28,10 +29,8 @@ from podlaw.manifests.reach.folder_names import (
     split_path,
 )
 from podlaw.manifests.units.contents import Documents
-from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source, Subject
-
-Folders = Mapping[Source | None, str]
-"""The chart or overlay that each rendered source comes from."""
+from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
+from podlaw.repositories.deployers.gitops import Content
 
 
 class Located(NamedTuple):
@@ -47,49 +46,40 @@ class Located(NamedTuple):
         return self.path, self.constraint.file, path_of(self.constraint, self.owner)
 
 
-class EnvironmentGuess(NamedTuple):
-    """What paths say about the constraints in one namespace of a release."""
-
-    applicable: list[Subject]
-    """All that may apply, whichever unit has them."""
-    foreign: list[Subject]
-    """Those with a path that names another environment."""
-    doubtful: list[Located]
-    """The foreign LimitRanges that only a part of a name rules out, if that leaves the release without any."""
-    needs_unit: bool
-    """Whether the namespace has constraints, or workloads under its quotas, that may be for another environment."""
-
-
-def guess_environment(
-    release_path: str, namespace: str, units: Sequence[Documents], folders: Folders
-) -> EnvironmentGuess:
-    """Sort the constraints of the input for the HelmRelease at a path."""
+def sort_constraints(
+    release_path: str, namespace: str, contents: Iterable[Content], chart_unit: Documents
+) -> tuple[list[Subject], list[Subject]]:
+    """Return the constraints that may apply to the HelmRelease at a path, and those for another environment."""
 
     def is_foreign(path: str) -> bool:
         return _mix_environments([release_path, path], namespace)
 
-    def has_foreign_folder(item: Located) -> bool:
-        return any(is_environment(name) and is_foreign(name) for path in item.all_paths for name in split_path(path))
+    def is_doubtful(item: Located) -> bool:
+        names = (name for path in item.all_paths for name in split_path(path))
+        has_foreign_folder = any(is_environment(name) and is_foreign(name) for name in names)
+        is_here = item.constraint.namespace in (namespace, EVERYWHERE)
+        return item.constraint.kind == LIMIT_RANGE and is_here and not has_foreign_folder
 
-    located = [
-        Located(subject, unit, folders.get(subject.source, subject.file))
-        for unit in units
-        for subject in unit.subjects
-        if subject.kind in LIMITING and _may_be_in(subject, namespace)
-    ]
+    located = _locate_constraints(namespace, contents)
     possible = [item for item in located if not is_foreign(item.path)]
     applicable = [item.constraint for item in possible if not _has_better_variant(item, possible, release_path)]
-    foreign = [item for item in located if any(map(is_foreign, item.all_paths))]
-    foreign_here = [item for item in foreign if item.constraint.namespace in (namespace, EVERYWHERE)]
+    lacks_limit_range = all(constraint.kind != LIMIT_RANGE for constraint in applicable)
 
-    doubtful = []
-    if all(constraint.kind != LIMIT_RANGE for constraint in applicable):
-        doubtful = [
-            item for item in foreign_here if item.constraint.kind == LIMIT_RANGE and not has_foreign_folder(item)
-        ]
+    foreign: list[Subject] = []
+    for item in located:
+        if any(map(is_foreign, item.all_paths)):
+            is_settled = lacks_limit_range and item.owner is chart_unit and is_doubtful(item)
+            (applicable if is_settled else foreign).append(item.constraint)
+    return applicable, foreign
 
-    needs_unit = bool(foreign_here) or _leaves_choice(release_path, namespace, units)
-    return EnvironmentGuess(applicable, [item.constraint for item in foreign], doubtful, needs_unit)
+
+def _locate_constraints(namespace: str, contents: Iterable[Content]) -> list[Located]:
+    return [
+        Located(subject, content.unit, content.label)
+        for content in contents
+        for subject in content.subjects
+        if subject.kind in LIMITING and _may_be_in(subject, namespace)
+    ]
 
 
 def _may_be_in(constraint: Subject, namespace: str) -> bool:
@@ -113,22 +103,21 @@ def _prefers(release_path: str, path: str, other: str) -> bool:
     return bool(only_in_first) and only_in_first <= release and release.isdisjoint(only_in_second)
 
 
-def _leaves_choice(release_path: str, namespace: str, units: Sequence[Documents]) -> bool:
+def leaves_choice(release_path: str, namespace: str, contents: Sequence[Content]) -> bool:
     """Whether the constraints of a namespace, or the workloads under its quotas, may not all be deployed together."""
-    paths = {release_path}
+    here = [item for item in _locate_constraints(namespace, contents) if item.constraint.namespace == namespace]
     for kind in LIMITING:
-        owned = [(constraint, unit) for unit in units for constraint in unit.state.constraints_in(namespace, kind)]
-        owners = {unit.name for _, unit in owned}
-        constraint_paths = {path_of(constraint, unit) for constraint, unit in owned}
+        of_kind = [item for item in here if item.constraint.kind == kind]
+        owners = {item.owner.name for item in of_kind}
         # `limits/eu.yaml` and `limits/us.yaml` have one owner, but only the first fits `apps/eu`.
-        similarities = {closeness(release_path, path, counts_words=True) for path in constraint_paths}
+        similarities = {closeness(release_path, item.path, counts_words=True) for item in of_kind}
         if len(owners) > 1 or len(similarities) > 1:
             return True
-        paths |= constraint_paths
 
-    if any(unit.state.constraints_in(namespace, QUOTA) for unit in units):
-        for unit in units:
-            paths.update(path_of(subject, unit) for subject in unit.subjects if subject.namespace == namespace)
+    paths = {release_path, *(path for item in here for path in item.all_paths)}
+    if any(item.constraint.kind == QUOTA for item in here):
+        for content in contents:
+            paths.update(path_of(item, content.unit) for item in content.subjects if item.namespace == namespace)
     return _mix_environments(paths, namespace)
 
 
