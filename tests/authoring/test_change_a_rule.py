@@ -53,11 +53,10 @@ def test_the_steps_work_in_their_order(podlaw, tmp_path, monkeypatch, capsys):
         # The writer of the log has a low priority, and only 20 seconds once the server stops.
         wait_until(lambda: (tmp_path / "decisions.jsonl").read_text().count("\n") == 2)
         server.process.terminate()
-        server.process.wait()
+        assert server.process.wait() == 0
     assert capsys.readouterr().out == "Burstable\nGuaranteed\n"
-    assert (
-        run_as_shown("cases replay decisions.jsonl --rules my-qos", "2 requests replayed, 1 answered differently") == 1
-    )
+    replay = "cases replay decisions.jsonl --rules my-qos"
+    assert run_as_shown(replay, "2 requests replayed, 1 answered differently") == 1
 
     edit(tmp_path / "my-qos" / "class.yaml", "!=", "<")
     ran = podlaw("rules", "check", "my-qos", "--locked")
