@@ -115,7 +115,8 @@ def test_other_files_are_skipped_unless_they_are_named(text):
     ("text", "status", "message"),
     [
         (POD.replace("3Gi", "${M}"), 2, "depends on the variable ${M}"),
-        (LIMITS.replace("max", "maximum"), 1, "unknown field"),
+        (LIMITS.replace("max", "maximum"), 2, "unknown field"),
+        (f"{LIMITS}---\n{SMALL}".replace("max", "maximum"), 1, "unknown field"),
         (f"{LIMITS}---\nkind: Job\n{SMALL}", 0, "the key 'kind' appears twice"),
     ],
 )
