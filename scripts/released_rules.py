@@ -11,7 +11,7 @@ import textwrap
 from collections.abc import Iterator
 from pathlib import Path
 
-from podlaw.engine import simulations
+from podlaw.engine import legacy_locks, simulations
 from podlaw.engine.copies import fingerprints as copy_fingerprints
 from podlaw.engine.loader import load
 from podlaw.engine.loading import house_rules, released_copies
@@ -51,6 +51,11 @@ def main() -> None:
             shutil.unpack_archive(path, Path(folder))
             tree = load(Path(folder, "rules"))
         digests.append(simulations.rule_set_digests(tree))
+        if tree.policy.version == "0.7.0":
+            versions = {
+                name: one.version for part in (tree, *tree.parts.values()) for name, one in part.rule_sets.items()
+            }
+            legacy_locks.VERSIONS_IN_0_7_0.path.write_text(wrapped(versions), "ascii")
         for subpolicy in (tree, *tree.parts.values()):
             fingerprints.update(map(house_rules.fingerprint, subpolicy.rules()))
             by_name = definitions.setdefault(subpolicy.policy.name, {})

@@ -27,10 +27,9 @@ from podlaw.engine.syntax.yaml_nodes import plain_value
 from podlaw.engine.values.own_names import unqualified
 
 POLICY: Final = "the policy"
-RULE_SET: Final = "rule set"
 COPIES: Final = "copies"
 """A further key in the entry of a policy that has copied rules. It tells that the lock has them as written."""
-_EXTENDED: Final = "the extended policy"
+EXTENDED: Final = "the extended policy"
 _MAIN: Final = ""
 """Stands for the main policy among the names of subpolicies."""
 _UNHASHED_KEYS: Final = ("version", "also serves", "extends", "examples")
@@ -95,7 +94,7 @@ def make_lock(
             entry = make_entry(rule_set.content)
             rules.append(entry["digest"])
             if not rule_set.is_copy:
-                rule_set_entries[f"{RULE_SET} {rule_set.name}"] = entry
+                rule_set_entries[f"rule set {rule_set.name}"] = entry
         rules += [(unqualified(source.stage), unqualified(source.rule_set.name)) for source in group.run_order]
 
     content = [_read_declarations(files), *extended_digests, *rules, *_read_own_kinds(policy.rules.tree)]
@@ -112,8 +111,8 @@ def _make_extended_entries(files: RuleFiles, digest_folder: Callable[[Policy, Ru
     nearest_lock = digest_folder(policy, nearest)
 
     # The lock of the nearest folder already has the entries of the folders that it extends in turn.
-    entries = {name: entry for name, entry in nearest_lock.items() if name.startswith(_EXTENDED)}
-    name = f"{_EXTENDED} {policy.outline.policy.name}"
+    entries = {name: entry for name, entry in nearest_lock.items() if name.startswith(EXTENDED)}
+    name = f"{EXTENDED} {policy.outline.policy.name}"
     if name in entries:  # two policies of the chain have the same name
         name += f" ({len(entries) + 1})"
     return {**entries, name: nearest_lock[POLICY]}
