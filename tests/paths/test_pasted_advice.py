@@ -117,8 +117,8 @@ PLACES = [
     (AMOUNTS, {"when": 'c.name = "a" or c.name = "b"', "fill": FILL, "with": "larger(@, 1Gi)"}),
     (TEXTS, {"when": '«@ = ""»'}),
     (TEXTS, {"when": '«@ not in ["", "a"]»'}),
-    # The advice for an inherited value is only about that value, so the label would get an error of its own.
-    ([text for text in TEXTS if text != INHERITED], {"when": '«@ != pod.labels["other"]»'}),
+    (TEXTS, {"when": '«@ != pod.labels["other"]»'}),
+    (TEXTS, {"when": '«pod.labels["other"] = @»'}),
     (TEXTS, {"when": "isShort(@)"}),
     (TEXTS, {"when": "c.limits[@] is present"}),
     (TEXTS, {"when": "most[@] is present"}),
@@ -148,6 +148,8 @@ WRONG_PLACES = [
     (["pod.containers + pod.sidecars", "list of o for o in pod.containers"], {"deny": "it has {@}"}),
     (["c", "first o in pod.containers", 'if c.name = "a" then c else c'], {"when": "isShort(@)"}),
     (['c.name = "a"', "any o in pod.containers where o.name = c.name"], {"deny": "it has {@}"}),
+    (["pod.name", 'pod.labels["most"]', "size(pod.containers) div size(pod.volumes)"], {"when": "isLarge(@)"}),
+    (['c.limits["memory"]'], {"when": "isShort(@)"}),
     (["size(pod.containers) + 1", "count of o in pod.containers"], {"when": "isLarge(@)"}),
 ]
 
@@ -203,7 +205,7 @@ def follow(draft, problem):
             yield draft | {"deny": f"it has {{{code}}}"}
         elif after.startswith(" instead"):
             yield substitute(draft, r"pod\.podLevelRequests\[.*?\]", code)
-        elif comparison and not after.startswith(" treats it") and "is not set" not in before:
+        elif comparison and not after.startswith(" treats it") and not re.search("is not set.*write $", before):
             yield substitute(draft, "«.*»", code)
         else:
             yield substitute(draft, f'{wrong}(?!":)', code)  # not the key under `let`
@@ -237,12 +239,11 @@ def test_the_advice_for_an_absent_value_passes(tmp_path):
     assert [place for (_, place), rules in zip(PLACES, pasted, strict=True) if not rules] == []
 
 
-def test_the_advice_for_a_wrong_type_passes_or_only_asks_about_absence(tmp_path):
+def test_the_advice_for_a_wrong_type_passes(tmp_path):
     drafts = check(tmp_path / "drafts", drafts_for(WRONG_PLACES))
     assert all(problems for group in drafts for _, problems in group)
     pasted = follow_all(tmp_path / "pasted", drafts)
-    assert [failure for failure in list_failures(pasted) if not failure.endswith("may be absent here")] == []
-    assert list_failures(follow_all(tmp_path / "again", pasted)) == []
+    assert list_failures(pasted) == []
 
 
 def test_a_tested_loop_decides_as_a_named_one_does(tmp_path):
