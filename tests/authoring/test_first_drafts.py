@@ -46,7 +46,7 @@ def test_a_conclusion_that_is_read_too_early(podlaw, tmp_path, stage, is_early):
   examples: [{given: {container: {}}, warns: [wrong]}]
 """
     ran = podlaw("rules", "check", folder_with(tmp_path, text, stage))
-    assert ("before that, read `pod.computedClass`" in ran.out) is is_early
+    assert ("before that, read `pod.computedClass`" in " ".join(ran.out.split())) is is_early
     assert ("all are sound" in ran.out) is not is_early
     assert ran.status == 0
 
@@ -154,7 +154,7 @@ def test_the_remainder_of_a_quantity_needs_one_correction(tmp_path, operator):
 @long
 def test_the_longest_advice_is_printed_whole(podlaw, tmp_path):
     folder = house(tmp_path, rule('pod.totalLimits["ephemeral-storage"] > 32Gi'))
-    assert problems_in(folder)[0].hint in podlaw("rules", "check", folder).out
+    assert problems_in(folder)[0].hint in " ".join(podlaw("rules", "check", folder).out.split())
 
 
 USE = "  when: size(x) > 0\n  deny: wrong\n"

@@ -47,8 +47,8 @@ def test_needing_another_object_fails_the_check_and_is_a_warning_elsewhere(podla
     checked = podlaw("rules", "check", folder)
     assert checked.status == 1
     assert message in checked.out
-    assert "such as limit-range-injection/" in checked.out
-    assert "read it only in a separate rule" in checked.out
+    assert "such as limit-range-injection/" in " ".join(checked.out.split())
+    assert "read it only in a separate rule" in " ".join(checked.out.split())
 
     listed = podlaw("rules", "list", "--rules", folder)
     assert listed.status == 0

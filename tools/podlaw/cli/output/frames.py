@@ -4,8 +4,10 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
+from textwrap import TextWrapper
 from typing import Final
 
+from podlaw.cli.output.style import PIPED_WIDTH
 from podlaw.cli.output.text import printable
 from podlaw.engine import PolicyError, Problem
 from podlaw.engine.syntax.encodings import file_text
@@ -16,6 +18,7 @@ _MAX_BYTES: Final = 2_000_000
 _MAX_MESSAGE: Final = 400
 _MAX_HINT: Final = 1200
 """A hint can offer several whole expressions, and the author must be able to paste each."""
+_CODE: Final = re.compile("`[^`]*`")
 _TOKEN: Final = re.compile(r""""(?:[^"\\]|\\.)*"|'[^']*'|[A-Za-z0-9_]+(?:\.[0-9]+)?|[<>!]=|\S""")
 
 
@@ -40,8 +43,15 @@ def _format_problem(problem: Problem, source_lines: Sequence[str]) -> str:
     if source.strip():
         lines += _quote_source(source, problem.column - 1, problem.written)
     if problem.hint:
-        lines.append(f"    {_shorten(problem.hint, _MAX_HINT)}")
+        lines += _wrap_hint(printable(_shorten(problem.hint, _MAX_HINT)))
     return "".join(f"{printable(line)}\n" for line in lines)
+
+
+def _wrap_hint(hint: str) -> list[str]:
+    """Return the lines of a hint. Code stays on one line, even a long one, so that it can be pasted."""
+    unbreakable = _CODE.sub(lambda code: code[0].replace(" ", "\0"), hint)
+    wrapper = TextWrapper(PIPED_WIDTH, "    ", "    ", break_long_words=False, break_on_hyphens=False)
+    return [line.replace("\0", " ") for line in wrapper.wrap(unbreakable)]
 
 
 def _quote_source(source: str, column: int, written: str) -> list[str]:
