@@ -215,6 +215,8 @@ LARGE = "{container: {requests: {memory: 40Gi}, limits: {memory: 90Gi, nvidia.co
 PATIENT = "{container: {}, pod.spec: {terminationGracePeriodSeconds: 1000}}"
 GRACE = "(pod.spec.terminationGracePeriodSeconds otherwise 30)"
 IN_SEARCH = f'pod.metadata.labels["team"] = "search" and {REQUEST} <= BOUND'
+IN_SHOP = 'pod.labels["team"] = "shop" and pod.labels["tier"] in ["free", "trial"] and pod.name != "x"'
+ON_HOST = f'pod.spec.hostNetwork and pod.namespace = "edge" and {REQUEST} > 50Gi'
 EXCEPTION = f"except: [{{when: '{IN_SEARCH}', until: 2099-06-30, owner: search, reason: importer}}]"
 OTHER_BOUNDS = {
     "integer": (write_rule(f"{GRACE} > BOUND", PATIENT), "600", "300"),
@@ -228,6 +230,9 @@ OTHER_BOUNDS = {
     "size": (write_rule("size(pod.containers) > BOUND", LARGE), "12", "11"),
     "count": (write_rule("(count of c in pod.containers) > BOUND", LARGE), "12", "11"),
     "percentage": (write_rule(f"{REQUEST} * 100 < {LIMIT} * BOUND", LARGE), "75", "76"),
+    "two texts": (write_rule(f"{IN_SHOP} and {REQUEST} > BOUND", LARGE), "20Gi", "10Gi"),
+    "text, flag and amount": (write_rule(f'{ON_HOST} and pod.totalRequests["cpu"] > BOUND', LARGE), "7", "6"),
+    "computed behind two texts": (write_rule(f"{IN_SHOP} and {LIMIT} - {REQUEST} > BOUND", LARGE), "2Gi", "1900Mi"),
     "exemption": (write_rule(f"{REQUEST} > 1Gi and not ({IN_SEARCH})", LARGE), "20Gi", "10Gi"),
     "exception": (write_rule(f"{REQUEST} > 1Gi", LARGE, EXCEPTION), "20Gi", "10Gi"),
 }
@@ -251,3 +256,12 @@ def test_a_new_message_does_not_pass_for_the_whole_change(podlaw, tmp_path, cond
     old, new = change_rule_set(tmp_path, CAP, "needs", "must have")
     edit(new / "rules.yaml", "limit > 8Gi", condition)
     assert ("no other outcome found" in podlaw("rules", "diff", old, new).out) == is_open
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("bound", "says_so"), [("10Gi", True), ("20Gi and true", False)])
+def test_a_changed_bound_that_no_request_reaches_is_not_called_equal(podlaw, tmp_path, bound, says_so):
+    text = write_rule(f'matches(pod.name, "x[0-9]+y") and {REQUEST} > 20Gi', LARGE).replace("BOUND", "it")
+    printed = " ".join(podlaw("rules", "diff", *change_rule_set(tmp_path, text, "20Gi", bound)).out.split())
+    assert ("a number has changed" in printed) is says_so
+    assert ("no difference found" in printed) is not says_so

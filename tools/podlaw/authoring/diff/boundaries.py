@@ -5,13 +5,14 @@ If a rule compares a container's memory limit with 2Gi, one :class:`Slot` has th
 """
 
 import re
+from collections import ChainMap
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
-from itertools import product
+from itertools import combinations, product
 from typing import Any, Final, NamedTuple
 
 from podlaw.authoring.diff.request_values import Steps, changed, leaves_of, parse_amounts, quantity
-from podlaw.authoring.diff.search_space import TIME, SearchSpace
+from podlaw.authoring.diff.search_space import TIME, Condition, SearchSpace
 from podlaw.engine.syntax.types import BOOL, INT64, QUANTITY, TEXT, Type, entry_of, innermost
 from podlaw.engine.values.quantity import Quantity, parse
 from podlaw.engine.verdict import Request
@@ -67,6 +68,43 @@ def put_into_branches(space: SearchSpace, request: Request) -> Iterator[Request]
     for key, (steps, values) in product(dict.fromkeys(row_keys + space.texts), list_slots(space, request)):
         if any(text in values for text in space.texts):
             yield changed(request, steps, key, space.bases)
+
+
+def meet_conditions(space: SearchSpace, request: Request) -> Iterator[Request]:
+    """Yield the request changed so that it meets several conditions of the rules at once: all, then fewer and fewer."""
+    slots = list_slots(space, request)
+    edits = [edit for condition in space.conditions if (edit := _find_edit(condition, slots, request))]
+
+    for size in range(len(edits), 1, -1):
+        for chosen in combinations(edits, size):
+            result = request
+            for steps, value in ChainMap(*chosen).items():
+                result = changed(result, steps, value, space.bases)
+            yield result
+
+
+def _find_edit(condition: Condition, slots: list[Slot], request: Request) -> dict[Steps, Any]:
+    """Return the values that meet a condition, by path. It names only a last step, which several paths can have."""
+    candidates = {slot.steps: _choose_value(condition, slot) for slot in slots if slot.steps[-1] == condition.step}
+    values = {steps: value for steps, value in candidates.items() if value is not None}
+    if quantity(condition.value) is None:  # a label can be that of the Pod or of its Namespace
+        further = {steps for steps in values if "0" not in steps}
+    else:  # a limit has to follow its request
+        further = values.keys() & dict(leaves_of(request.inputs)).keys()
+    return {steps: value for at, (steps, value) in enumerate(values.items()) if at == 0 or steps in further}
+
+
+def _choose_value(condition: Condition, slot: Slot) -> Any:
+    """Return a value that meets a condition, and has the type of a slot; None if there is none."""
+    sample = slot.values[0]
+    if isinstance(sample, bool):
+        return condition.value == "true"
+    if quantity(sample) is None:
+        return condition.value if condition.value in slot.values else None
+    if quantity(condition.value) is None:
+        return None
+    equal, above, *below = _add_neighbours(parse_amounts([condition.value]), like=sample)
+    return {">": above, "<": below[0] if below else None}.get(condition.operator, equal)
 
 
 def _list_element_slots(space: SearchSpace, request: Request) -> list[Slot]:

@@ -1,17 +1,19 @@
 """Finds requests that two policies answer differently because of one change.
 
 The search starts from seeds, which are mostly the examples of the changed rules. It first gives them the old and the
-new bounds, and bisects their amounts. Then it replaces one value at a time, then two, by the constants in these rules
-and the amounts next to them. The clearest find is made as small as possible.
+new bounds, and bisects their amounts. Then it replaces one value at a time by the constants in these rules and the
+amounts next to them, meets several conditions at once, and tries pairs of values. The clearest find is made as small as
+possible.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from itertools import chain, combinations, islice, product, zip_longest
 from typing import Any, Final
 
 from podlaw.analysis.policy_differences import Difference, PolicyResult, answer, are_alike, difference
-from podlaw.authoring.diff.boundaries import list_slots, put_at_bounds, put_into_branches
+from podlaw.authoring.diff.boundaries import list_slots, meet_conditions, put_at_bounds, put_into_branches
 from podlaw.authoring.diff.realistic import realistic
 from podlaw.authoring.diff.reducing import reduced
 from podlaw.authoring.diff.request_values import changed, leaves_of, quantity
@@ -28,6 +30,8 @@ MAX_ACTING: Final = 20
 """The most requests with an effect of a changed rule that are varied further."""
 MAX_TRANSPLANTED: Final = 100
 """The most requests for each way of rearranging the examples."""
+MAX_COMPLETED: Final = 3
+"""The most seeds that are changed to meet several conditions at once."""
 MAX_PREFERRED: Final = 300
 """How many more requests are tried after the first counter-example, to find a clearer one."""
 
@@ -49,6 +53,7 @@ class Searched:
     tried: int
     may_hide_more: bool
     """Whether the example shows the same outcome on both sides, although more than messages has changed."""
+    has_moved_bound: bool
 
 
 def counterexamples(old: Policy, new: Policy, changes: Sequence[RuleChange]) -> Iterator[Searched]:
@@ -56,9 +61,7 @@ def counterexamples(old: Policy, new: Policy, changes: Sequence[RuleChange]) -> 
     all_changed_rules = {rule for change in changes for rule in change.rules}
     for change in changes:
         if change.rules:
-            search = _Search(old, new, change, all_changed_rules)
-            example = search.run()
-            yield Searched(change, example, search.tried, bool(example and search.may_hide_more(example.difference)))
+            yield _Search(old, new, change, all_changed_rules).run()
 
 
 class _Search:
@@ -67,6 +70,7 @@ class _Search:
     def __init__(self, old: Policy, new: Policy, change: RuleChange, all_changed_rules: Collection[str]) -> None:
         self._old = old
         self._new = new
+        self._change = change
         self._rules = change.rules
         self._rules_of_other_changes = frozenset(all_changed_rules) - change.rules
         self._space = build_search_space(old, new, change)
@@ -78,14 +82,15 @@ class _Search:
         """The number of different requests that were evaluated."""
         return len(self._answers)
 
-    def run(self) -> Counterexample | None:
-        """Return a request whose answers differ, reduced to what matters; None if none was found."""
+    def run(self) -> Searched:
+        """Search for a request whose answers differ, and reduce it to what matters."""
         seeds, *seeds_of_other_minors = (list(list_seeds(self._space, minor)) for minor in self._new.minors)
         # The rounds are lazy, so each one sees the promising requests that were found before it.
         rounds = (
             self._propose_bounds(seeds),
             chain.from_iterable(map(self._bisect_amounts, self._add_branches(seeds))),
             self._propose_simple_requests(seeds),
+            self._search_behind_conditions(seeds[:MAX_COMPLETED]),
             chain(*seeds_of_other_minors, self._vary_minor()),
             _interleave(self._vary_one_value, self._select_at_bounds(chain(*seeds_of_other_minors))),
             _interleave(self._vary_two_values, chain(self._promising, seeds)),
@@ -95,7 +100,10 @@ class _Search:
             clearest = self._find_clearest(requests, clearest)
             if clearest and not self.may_hide_more(clearest.difference):
                 break
-        return clearest and self._minimize(clearest)
+
+        example = clearest and self._minimize(clearest)
+        may_hide_more = bool(example and self.may_hide_more(example.difference))
+        return Searched(self._change, example, self.tried, may_hide_more, self._space.moves_any_bound)
 
     def _find_clearest(self, requests: Iterable[Request], clearest: Counterexample | None) -> Counterexample | None:
         """Return a clearer counter-example than the one so far, if the limits allow finding one; else that one."""
@@ -190,6 +198,14 @@ class _Search:
         yield from seeds
         for request in self._add_branches(seeds):
             yield from put_at_bounds(self._space, request)
+
+    def _search_behind_conditions(self, seeds: list[Request]) -> Iterator[Request]:
+        """Yield the seeds with several conditions met, then these with the bounds."""
+        requests = list(islice(_interleave(partial(meet_conditions, self._space), seeds), MAX_TRANSPLANTED))
+        yield from requests
+        for request in requests:
+            yield from put_at_bounds(self._space, request)
+            yield from self._bisect_amounts(request)
 
     def _add_branches(self, seeds: list[Request]) -> Iterator[Request]:
         return chain(seeds, _interleave(lambda seed: put_into_branches(self._space, seed), seeds))

@@ -19,9 +19,10 @@ from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.effects import Rank, names_left
 from podlaw.engine.syntax.expression_tree import Tree, list_nodes
 from podlaw.engine.syntax.facts import FactSchema
-from podlaw.engine.syntax.rule_tree import Source, definitions_in
+from podlaw.engine.syntax.rule_tree import Definition, Rule, Source, definitions_in
 from podlaw.engine.syntax.tables import Table
 from podlaw.engine.syntax.yaml_nodes import plain_value
+from podlaw.engine.values.own_names import field_as_written
 from podlaw.engine.values.quantity import Quantity
 
 _IGNORED_FIELDS: Final = ("examples", "explain", "message")
@@ -41,6 +42,15 @@ class Bound(NamedTuple):
     """In a table, the keys of its row; none for ``otherwise``."""
     key: str = ""
     """If the table has maps, its key there, such as ``memory``."""
+
+
+class Condition(NamedTuple):
+    """A comparison with a literal, such as ``pod.labels["team"] = "shop"``, or a field that is a condition itself."""
+
+    step: str
+    """The last step of the path that it reads: ``team``."""
+    operator: str
+    value: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,7 +74,9 @@ class SearchSpace:
     amounts: set[Quantity]
     bounds: list[Bound]
     """The numbers that only one version of the rules has; all numbers if these are the same."""
+    moves_any_bound: bool
     moves_several_bounds: bool
+    conditions: list[Condition]
     expiry_days: list[str]
     """The days on which the exceptions of the rules end."""
 
@@ -84,6 +96,7 @@ class _RuleVersion:
     words: set[str]
     rule_nodes: list[Tree]
     definition_nodes: list[Tree]
+    conditions: list[Condition]
     tables: list[Table]
     is_ranking: bool
     logic: bytes
@@ -117,7 +130,9 @@ def build_search_space(old: Policy, new: Policy, change: RuleChange) -> SearchSp
         texts=_collect_texts(nodes, tables),
         amounts=parse_amounts([*(bound.text for bound in bounds), *_USUAL_AMOUNTS]),
         bounds=[bound for bound in bounds if old_bounds[bound] != new_bounds[bound]] or bounds,
+        moves_any_bound=bool(old_bounds - new_bounds),
         moves_several_bounds=(new_bounds - old_bounds).total() > 1,
+        conditions=list(dict.fromkeys((*before.conditions, *now.conditions))),
         expiry_days=sorted(expiry_days),
         is_ranking=now.is_ranking or before.is_ranking,
         is_reworded=now.logic == before.logic,
@@ -139,11 +154,15 @@ def _read_rules(tree: PolicyTree, change: RuleChange) -> _RuleVersion:
 
     used_definitions = [item for item in definitions_in(tree.visible_rule_sets) if item.name in words]
     settings = [(source.stage, replace(source.rule_set, rules=(), definitions=(), tables=())) for source in sources]
+    own_definitions = [item for item in used_definitions if not tree.is_shipped(item.place.file)]
+    deciding: tuple[Rule | Definition, ...] = (*own_definitions, *rules)
+    lets = {name: value for declared in deciding for name, value in declared.lets}
     return _RuleVersion(
         seed_rules=list(_list_seed_rules(tree, sources)),
         words=words,
         rule_nodes=list_nodes(rules, _IGNORED_FIELDS),
         definition_nodes=list_nodes(tuple(definitions.list_used(words)), _IGNORED_FIELDS),
+        conditions=list(_list_conditions(list_nodes(deciding, _IGNORED_FIELDS), lets)),
         tables=tables,
         is_ranking=any(isinstance(case.effect, Rank) for rule in rules for case in rule.cases),
         logic=meaning(rules, used_definitions, tables, settings, without=_WORDING),
@@ -158,6 +177,28 @@ def _list_seed_rules(tree: PolicyTree, sources: list[Source]) -> Iterator[Source
     for source in sources + readers:
         with_all_examples = replace(source.rule, examples=all_examples(tree, source.rule))
         yield replace(source, rule=with_all_examples)
+
+
+def _list_conditions(nodes: list[Tree], lets: dict[str, Tree]) -> Iterator[Condition]:
+    for node in nodes:
+        if node.form in ("and", "or", "not"):
+            yield from (Condition(_name_last_step(part, lets), "=", "true") for part in node.parts)
+        elif node.form == "compare" and node.word != "!=":  # almost any request meets that one
+            value, other = node.parts
+            literal = other.parts[0] if other.form == "list" and other.parts else other
+            if literal.form in ("text", "number", "quantity", "boolean"):
+                yield Condition(_name_last_step(value, lets), node.word, literal.word)
+
+
+def _name_last_step(value: Tree, lets: dict[str, Tree]) -> str:
+    """Return ``cpu`` for `limits["cpu"] otherwise 0` and for `enforcedPodLimit(pod, "cpu")`; "" if it reads nothing."""
+    if value.form == "name" and value.word in lets:
+        return _name_last_step(lets[value.word], {name: lets[name] for name in lets if name != value.word})
+    if value.form == "field":
+        return field_as_written(value.word).rpartition(".")[2]
+    if value.form in ("index", "call") and value.parts and value.parts[-1].form == "text":
+        return value.parts[-1].word
+    return _name_last_step(value.parts[0], lets) if value.form in ("binary", "call") and value.parts else ""
 
 
 def _collect_map_keys(nodes: list[Tree], tables: list[Table], fact_schema: FactSchema) -> list[str]:
