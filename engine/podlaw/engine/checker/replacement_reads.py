@@ -8,6 +8,7 @@ the reads ``("input", "oldPod")`` and ``("Pod", "containers")``. It also *needs*
 that use `rank` no longer apply.
 """
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
@@ -17,6 +18,7 @@ from podlaw.engine.checker.dependencies import find_direct_uses
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.checker.replacements import find_replaced, written_name
 from podlaw.engine.checker.rules import RuleChecker
+from podlaw.engine.errors import Place
 from podlaw.engine.syntax.effects import Deny
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.rule_tree import Definition
@@ -62,15 +64,18 @@ def find_replacements(checker: Checker, rules: Sequence[CheckedRule]) -> Iterato
 
 def with_added_reads(rules: list[CheckedRule], checker: Checker) -> list[CheckedRule]:
     """Return the rules with their ``added_reads``."""
-    added: dict[int, frozenset[Access]] = {}
+    added: dict[Place, set[Access]] = defaultdict(set)
     for replacement in find_replacements(checker, rules):
         for rule in replacement.users:
-            added[id(rule)] = added.get(id(rule), frozenset()) | replacement.reads
+            added[rule.rule.place] |= replacement.reads
     if not added:
         return rules
 
-    affected = added.keys() & set(map(id, _find_deciding_rules(rules)))
-    return [replace(rule, added_reads=added[id(rule)]) if id(rule) in affected else rule for rule in rules]
+    deciding = {rule.rule.place for rule in _find_deciding_rules(rules)}
+    return [
+        replace(rule, added_reads=frozenset(added[rule.rule.place])) if rule.rule.place in deciding else rule
+        for rule in rules
+    ]
 
 
 def _find_deciding_rules(rules: Sequence[CheckedRule]) -> Iterator[CheckedRule]:

@@ -33,7 +33,9 @@ class _WrongStep(NamedTuple):
 def path_hints(policy: Policy) -> Iterator[Problem]:
     """Yield a hint for each such path in the folder's own files."""
     tree = policy.rules.tree
-    for file in policy.rules.files.files if policy.rules.files else ():
+    if policy.rules.files is None:
+        return
+    for file in policy.rules.files.files:
         folder, _, name = file.path.rpartition("/")
         if name != "facts.yaml":
             continue

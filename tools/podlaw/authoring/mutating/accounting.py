@@ -96,11 +96,10 @@ def evidence(mutation: Mutation, cases: Iterable[Case]) -> Evidence:
 
         fired_rules = {(rule.ruleset, rule.rule) for rule, _ in observer.spoke}
         evaluated_rules = {(rule.ruleset, rule.rule) for rule in observer.judged}
-        for name in evaluated_rules:
-            if name in fired_rules:
-                with_effect[name].append(number)
-            else:
-                without_effect[name].append(number)
+        for name in evaluated_rules & fired_rules:
+            with_effect[name].append(number)
+        for name in evaluated_rules - fired_rules:
+            without_effect[name].append(number)
 
     result.judged = {name: with_effect[name] + without_effect[name] for name in with_effect | without_effect}
     return result

@@ -50,6 +50,8 @@ class Variation:
     place: Place
     change: str
     becomes: Any
+    minors: tuple[str, ...] | None = None
+    """The Kubernetes versions that it affects; None for all."""
 
 
 def of_rule(rule: Rule, neighbours: Neighbours) -> Iterator[Variation]:

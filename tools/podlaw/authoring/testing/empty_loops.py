@@ -51,21 +51,19 @@ class _Probes:
         probes = [_make_probe(source.rule, f"{_PROBE} {number}", loops) for number, loops in enumerate(steps)]
         self._names = {probe.name for probe in probes}
 
-        rule_sets = {}
-        for name, rule_set in tree.rule_sets.items():
-            rules = [new for rule in rule_set.rules for new in (probes if rule is source.rule else [rule])]
-            has_probes = len(rules) > len(rule_set.rules)
-            rule_sets[name] = replace(rule_set, rules=tuple(rules), explain=()) if has_probes else rule_set
-        self._policy = policy_of(replace(tree, rule_sets=rule_sets))
+        rule_set = tree.rule_sets[source.rule_set.name]
+        rules = []
+        for rule in rule_set.rules:
+            rules += probes if rule is source.rule else [rule]
+        self._policy = policy_of(tree.with_rule_sets([replace(rule_set, rules=tuple(rules), explain=())]))
 
     def count_reached(self, example: Example) -> int:
         """Return the number of probes that warn about the input of an example."""
         inputs, _ = given_inputs(self._policy.rules.tree.fact_schema, example.given)
         if not inputs:
             return 0
-        operation, _, subresource = (example.on or default_operation(self._rule, self._policy.operations)).partition(
-            "/"
-        )
+        written_operation = example.on or default_operation(self._rule, self._policy.operations)
+        operation, _, subresource = written_operation.partition("/")
         request = Request(inputs, self._minor, operation, subresource, question=example.question, trace=True)
         try:
             verdict = self._policy.evaluate(request)

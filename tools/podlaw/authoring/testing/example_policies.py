@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from dataclasses import replace
 
-from podlaw.engine.errors import PolicyError
+from podlaw.engine.errors import Place, PolicyError
 from podlaw.engine.inspection import policy_of
 from podlaw.engine.loading.plain_data import meaning
 from podlaw.engine.loading.policy_tree import PolicyTree
@@ -23,7 +23,7 @@ class ExamplePolicies:
         """Find the house defaults: the rules in ``house_files`` that set a value."""
         self._policy = policy
         self._tree = policy.rules.tree
-        self._variants: dict[tuple[frozenset[int], bytes], Policy] = {}
+        self._variants: dict[tuple[frozenset[Place], bytes], Policy] = {}
 
         house_rules = [source for source in self._tree.sources() if source.rule_set.place.file in house_files]
         self._defaults = [source for source in house_rules if _sets_value(source)]
@@ -45,10 +45,10 @@ class ExamplePolicies:
         if not without and example.tables is None:
             return self._policy
 
-        left_out = frozenset(id(source.rule) for source in without)
+        left_out = frozenset(source.rule.place for source in without)
         variant_key = left_out, meaning(example.tables)
         if variant_key not in self._variants:
-            tree = self._tree.with_rules(rule for rule in self._tree.rules() if id(rule) not in left_out)
+            tree = self._tree.with_rules(rule for rule in self._tree.rules() if rule.place not in left_out)
             tree = _replace_tables(tree, example.tables)
             self._variants[variant_key] = policy_of(tree, self._policy.rules.observer)
         return self._variants[variant_key]

@@ -7,6 +7,7 @@ writes; and so on for that rule. Rules are identified by their position in the p
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
+from functools import cache
 
 from podlaw.authoring.testing.example_inputs import default_operation
 from podlaw.engine.checker.rules import ANY_FIELD, NO_ANSWER
@@ -62,21 +63,19 @@ class Influences:
             for name in writes:
                 self._writers[name].add(number)
         self._writers[ANY_FIELD] = set().union(*self._writers.values())
-        self._numbers = {id(rule.source.rule): number for number, rule in enumerate(self._rules)}
-        self._measured = {self._numbers[id(rule)] for rule in measured if id(rule) in self._numbers}
+        self._numbers = {rule.source.rule.place: number for number, rule in enumerate(self._rules)}
+        self._measured = {self._numbers[rule.place] for rule in measured if rule.place in self._numbers}
         self.all_rules = frozenset(self._numbers.values())
 
-        # The results of `on` and `state`, which many examples have in common.
-        self._influence_cache: dict[tuple[int, str, str, Names], frozenset[int]] = {}
-        self._state_cache: dict[tuple[frozenset[int], str], bytes] = {}
+        # Many examples have these results in common.
+        self._find_influences = cache(self._follow_dependencies)
+        self.state = cache(self._digest_state)
 
     def on(self, source: Source, example: Example) -> frozenset[int]:
         """Return the numbers of the rules that can change the result of an example."""
         operation = example.on or default_operation(source.rule, self._tree.policy.operations)
-        key = self._numbers[id(source.rule)], operation, example.question, frozenset(_list_expected_names(example))
-        if key not in self._influence_cache:
-            self._influence_cache[key] = self._follow_dependencies(*key)
-        return self._influence_cache[key]
+        expected = frozenset(_list_expected_names(example))
+        return self._find_influences(self._numbers[source.rule.place], operation, example.question, expected)
 
     def on_tests(self, given: Collection[str], *, with_warnings: bool) -> set[int]:
         """Return the numbers of the rules that can change the result of tests which give only these inputs.
@@ -96,18 +95,15 @@ class Influences:
                 needed.remove(number)
         return needed
 
-    def state(self, numbers: frozenset[int], minor: str) -> bytes:
+    def _digest_state(self, numbers: frozenset[int], minor: str) -> bytes:
         """Return a digest of how some rules behave on a minor version.
 
         Two versions get the same digest if no ``since`` or ``until`` in these rules tells them apart.
         """
-        key = numbers, minor
-        if key not in self._state_cache:
-            rules = [self._rules[number] for number in sorted(numbers)]
-            ranges = sorted({bounds for rule in rules for bounds in rule.ranges})
-            active = [covers(since, until, minor) for since, until in ranges]
-            self._state_cache[key] = meaning(self._shared, [(rule.source.stage, rule.digest) for rule in rules], active)
-        return self._state_cache[key]
+        rules = [self._rules[number] for number in sorted(numbers)]
+        ranges = sorted({bounds for rule in rules for bounds in rule.ranges})
+        active = [covers(since, until, minor) for since, until in ranges]
+        return meaning(self._shared, [(rule.source.stage, rule.digest) for rule in rules], active)
 
     def only(self, numbers: Collection[int]) -> PolicyTree:
         """Return the policy with only the numbered rules."""
@@ -116,7 +112,7 @@ class Influences:
     def _follow_dependencies(self, number: int, operation: str, question_name: str, expected: Names) -> frozenset[int]:
         """Return a rule, those that write what its example expects or can prevent an answer, and all they depend on."""
         question = next((question for question in self._tree.policy.questions if question.name == question_name), None)
-        running = {self._numbers[id(source.rule)] for source in self._tree.sources("", question, operation)}
+        running = {self._numbers[source.rule.place] for source in self._tree.sources("", question, operation)}
 
         influencing: set[int] = set()
         waiting = running & {number, *self._measured, *self._find_writers({NO_ANSWER, *expected})}

@@ -10,8 +10,10 @@ def hint(fact_schema: FactSchema, given: Mapping) -> str:
     # Only the keys directly under each entry of `given` are checked.
     for key, node in given.entries:
         name, *steps = fact_schema.shorthands.get(key.value) or key.value.split(".")
-        for child in node.keys() if isinstance(node, Mapping) else ():
-            if name in fact_schema.inputs and not _is_read(fact_schema, fact_schema.inputs[name].type, (*steps, child)):
+        if name not in fact_schema.inputs or not isinstance(node, Mapping):
+            continue
+        for child in node.keys():  # noqa: SIM118 - it is no dictionary
+            if not _is_read(fact_schema, fact_schema.inputs[name].type, (*steps, child)):
                 return f"no rule reads `{'.'.join((name, *steps, child))}`: {_advise(fact_schema, key.value, child)}"
     return ""
 
