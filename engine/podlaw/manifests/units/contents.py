@@ -102,8 +102,8 @@ class Documents:
     """The files and units whose constraints are for another environment, such as ``limits/dev`` for ``web/prod``."""
     split_from: str = ""
     """``plain files`` for the unit ``plain files for prod``. That unit has kept the constraints."""
-    environment: str = ""
-    """``prod`` for that unit."""
+    path: str = ""
+    """What names its environment, unless its whole name does: ``prod`` there, and ``web`` for ``web via prod``."""
     doubtful_constraints: list[DoubtfulConstraints] = field(default_factory=list, repr=False)
     constrained_namespaces: Collection[str] = field(default=(), repr=False)
     occupied_namespaces: Collection[str] = field(default=(), repr=False)

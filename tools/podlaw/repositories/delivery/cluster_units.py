@@ -97,4 +97,4 @@ def _copy_for_clusters(units: Units, contents: _ClusterContents, reader: UnitRea
 def _copy_plan(plan: UnitPlan, clusters: frozenset[str]) -> UnitPlan:
     first, *others = sorted(clusters)
     suffix = f"cluster {first} and {len(others)} more" if others else f"cluster {first}"
-    return plan.copy_as(f"{plan.name} in {suffix}", plan.jobs[0].delivery._replace(clusters=clusters))
+    return plan.copy_as(f"{plan.name} in {suffix}", plan.jobs[0].delivery._replace(clusters=clusters), path=plan.name)

@@ -153,7 +153,8 @@ class FluxUnits:
             names = Counter(build.deployer.name for build in group)
             for job, deployer in group:
                 candidates = _unit_names(label, deployer, is_alone, names[deployer.name] == 1)
-                settings = replace(job.settings, name=next(name for name in candidates if name not in taken))
+                name = next(name for name in candidates if name not in taken)
+                settings = replace(job.settings, name=name, path="" if name == label else label)
                 taken.add(settings.name)
                 yield UnitPlan(settings, [job._replace(settings=settings)], plain=[])
 

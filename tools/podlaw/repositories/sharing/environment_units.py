@@ -86,7 +86,7 @@ def _may_apply(constraint: Constraint, unit: Documents) -> bool:
 def _make_unit(unit: Documents, environment: str) -> Documents:
     return Documents(
         name=f"{unit.name} for {environment}",
-        environment=environment,
+        path=environment,
         ignored=unit.ignored,
         has_guessed_namespace=unit.has_guessed_namespace,
         foreign_paths=set(unit.foreign_paths),
