@@ -8,7 +8,8 @@ from podlaw.analysis.node_aliases import with_aliases
 from podlaw.evaluation import checks
 from podlaw.evaluation.advice import add_advice
 from podlaw.evaluation.doubts.withdrawal import apply_doubts
-from podlaw.evaluation.state import Admission, Call, run_or_recall
+from podlaw.evaluation.recall import run_or_recall
+from podlaw.evaluation.state import Admission, Call
 from podlaw.evaluation.steps import read_request
 from podlaw.messages.responses.findings import name_objects
 from podlaw.messages.responses.verdict import write_verdict

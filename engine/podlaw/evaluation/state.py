@@ -2,21 +2,17 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, Final, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from podlaw.analysis.handover import IsCancelled, PlacedPod
-from podlaw.engine import Policy, Request, RequestError
+from podlaw.engine import Policy, Request
 from podlaw.engine.verdict import Verdict
 from podlaw.manifests.problems.misspellings import Misspelling
 from podlaw.messages.requests.cluster_versions import DEFAULT_VERSIONS, ClusterVersions
 from podlaw.messages.requests.constraints import Skipped
 from podlaw.messages.requests.node_objects import NodeObjects
-from podlaw.messages.requests.request import to_proto_fields
 from podlaw.messages.requests.snake_case import UnreadField
 from podlaw.v1 import policy_pb2 as pb
-
-if TYPE_CHECKING:
-    from podlaw.evaluation.caching.response_cache import ResponseCache
 
 _EMPTY: Final = Request({})
 
@@ -73,19 +69,3 @@ class Call:
     """Asks them about a variant of this call."""
     admission: Admission | None = None
     placed: PlacedPod | None = None
-
-
-def run_or_recall(
-    call: Call, run_rules: Callable[[Call], pb.EvaluateResponse], cache: ResponseCache | None
-) -> pb.EvaluateResponse:
-    """Return the result of ``run_rules``, from the cache if its key has all that decides the answer."""
-
-    def run(asked: Call) -> pb.EvaluateResponse:
-        try:
-            return run_rules(asked)
-        except RequestError as error:
-            raise to_proto_fields(error, asked.skipped) from None
-
-    call.run_rules = run_rules
-    lacks_key = call.node_objects or call.unread or "objects" in call.request.inputs or call.request.has_variables
-    return run(call) if cache is None or lacks_key else cache.response(call, run)
