@@ -4,6 +4,7 @@ import asyncio
 import json
 import pickle
 import sys
+from unittest.mock import Mock
 
 import pytest
 
@@ -79,10 +80,9 @@ def test_the_end_of_a_burst_is_reported_without_another_loss(monkeypatch, caplog
 
 def test_the_writer_lowers_its_priority_once_it_has_rules(monkeypatch, tmp_path):
     steps = []
-    messages = iter([pickle.dumps([]), pickle.dumps([]), None])
-    monkeypatch.setattr(decision_writer, "_receive", lambda: next(messages))
+    server = Mock(recv=Mock(side_effect=[pickle.dumps([]), pickle.dumps([]), EOFError]))
     monkeypatch.setattr(decision_writer, "_switch_rules", lambda *_: steps.append("load"))
     monkeypatch.setattr("os.nice", lambda _: steps.append("lower"))
     monkeypatch.setattr("signal.signal", lambda *_: None)
-    decision_writer.main(tmp_path / "log", 100)
+    decision_writer.main(server, tmp_path / "log", 100)
     assert steps == ["load", "lower", "load"]

@@ -80,7 +80,7 @@ def start(monkeypatch, events, clock):
     yield start
     for path in started:
         asyncio.run(path.stop(0))
-        path._watch.stop()  # noqa: SLF001 - it normally ends with the process
+        path._configuration.watch.stop()  # noqa: SLF001 - it normally ends with the process
 
 
 @pytest.mark.parametrize("path", ["", KNOWN, "/review/", "/review"])

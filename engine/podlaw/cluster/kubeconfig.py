@@ -65,7 +65,7 @@ def find_target(kubeconfig: str, context: str) -> Target:
     """Return the named or current context, or else the service account of the Pod that podlaw runs in."""
     path_list = kubeconfig or os.environ.get("KUBECONFIG") or "~/.kube/config"
     files = _existing_files(path_list)
-    config = _merge_files(files)
+    config = _read_files(files)
     context = context or config.current_context
 
     runs_in_pod = bool(os.environ.get("KUBERNETES_SERVICE_HOST"))
@@ -94,17 +94,6 @@ def _missing_file_error(path_list: str) -> ClusterError:
     return no_connection(f"there is no kubeconfig {path_list}")
 
 
-def _merge_files(files: list[Path]) -> _Kubeconfig:
-    """Read the files; the first one that has an entry or a current context wins."""
-    merged = _Kubeconfig()
-    for file in files:
-        config = _read_file(file)
-        merged.current_context = merged.current_context or config.current_context
-        merged.entries = config.entries | merged.entries
-        merged.user_sources = config.user_sources | merged.user_sources
-    return merged
-
-
 def _context_target(config: _Kubeconfig, name: str) -> Target:
     """Look up a context, and the cluster and user that it refers to."""
     context = config.entries.get(("context", name))
@@ -125,7 +114,7 @@ def _context_target(config: _Kubeconfig, name: str) -> Target:
 
 def read_user(source: UserSource) -> dict[str, Any]:
     """Read the entry of a user again; it is empty if the user is gone."""
-    return _read_file(source.file).entries.get(("user", source.name), {})
+    return _read_files([source.file]).entries.get(("user", source.name), {})
 
 
 def content_of(entry: dict[str, Any], key: str) -> bytes:
@@ -140,9 +129,19 @@ def content_of(entry: dict[str, Any], key: str) -> bytes:
         raise no_connection(f"{key}-data is not base64") from None
 
 
-def _read_file(file: Path) -> _Kubeconfig:
+def _read_files(files: list[Path]) -> _Kubeconfig:
+    """Merge the files; the first one that has an entry or a current context wins."""
+    config = _Kubeconfig()
+    for file in reversed(files):
+        _add_file(config, file)
+    return config
+
+
+def _add_file(config: _Kubeconfig, file: Path) -> None:
     try:
-        return _read_document(yaml.safe_load(file.read_bytes()), file)
+        document = yaml.safe_load(file.read_bytes())
+        if document is not None:  # the file is not empty
+            _add_document(config, document, file)
     except OSError as error:
         raise no_connection(f"{file}: {error.strerror}") from None
     except (yaml.YAMLError, AttributeError, LookupError, TypeError, ValueError, RecursionError) as error:
@@ -152,18 +151,14 @@ def _read_file(file: Path) -> _Kubeconfig:
         raise no_connection(f"{place} is not a kubeconfig") from None
 
 
-def _read_document(document: Any, file: Path) -> _Kubeconfig:
-    if document is None:  # the file is empty
-        return _Kubeconfig()
-
-    config = _Kubeconfig(current_context=str(document.get("current-context") or ""))
+def _add_document(config: _Kubeconfig, document: Any, file: Path) -> None:
+    config.current_context = str(document.get("current-context") or config.current_context)
     for section in _SECTIONS:
         for item in document.get(f"{section}s") or ():
             name = str(item["name"])
             config.entries[section, name] = _read_entry(item.get(section) or {}, file)
             if section == "user":
                 config.user_sources[name] = UserSource(file.absolute(), name)
-    return config
 
 
 def _read_entry(written: dict[str, Any], file: Path) -> dict[str, Any]:

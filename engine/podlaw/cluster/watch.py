@@ -13,6 +13,7 @@ from typing import Any, Final
 from podlaw.cluster.connection import Connection
 from podlaw.cluster.errors import ClusterError, GoneError, UnreadableError
 from podlaw.cluster.resources import Resource
+from podlaw.manifests.objects.names import namespace_and_name
 
 _WATCH_SECONDS: Final = 30
 """After how long the server ends a watch, which then begins again: this is how a broken connection is noticed."""
@@ -105,7 +106,7 @@ class Watch[Value]:
         for page in self._cluster.pages(self._resource):
             version = version or page["metadata"]["resourceVersion"]  # later pages can be newer
             for manifest in page["items"]:
-                namespace, name = _namespace_and_name(manifest)
+                namespace, name = namespace_and_name(manifest)
                 if (kept := self._keep(manifest)) is not None:
                     by_namespace.setdefault(namespace, {})[name] = kept
         self._objects = dict(by_namespace)
@@ -123,7 +124,7 @@ class Watch[Value]:
         self._version = manifest["metadata"]["resourceVersion"]
         if event_type == "BOOKMARK":
             return
-        namespace, name = _namespace_and_name(manifest)
+        namespace, name = namespace_and_name(manifest)
         objects = {key: value for key, value in self.within(namespace).items() if key != name}
         if event_type != "DELETED" and (kept := self._keep(manifest)) is not None:
             objects[name] = kept
@@ -131,7 +132,3 @@ class Watch[Value]:
             self._objects[namespace] = objects
         else:
             self._objects.pop(namespace, None)
-
-
-def _namespace_and_name(manifest: Any) -> tuple[str, str]:
-    return manifest["metadata"].get("namespace", ""), manifest["metadata"]["name"]

@@ -12,7 +12,7 @@ from typing import Any, Final, NamedTuple
 from podlaw.analysis.node_aliases import HOST_NODE, ORIGINALS
 from podlaw.engine import Policy
 from podlaw.engine.syntax.types import TEXT, Type
-from podlaw.manifests.json_path import at, changed, text_at
+from podlaw.manifests.json_path import at, changed, leaves, text_at
 from podlaw.messages.requests.constraints import CONSTRAINT_KINDS
 
 ANY_VALUE: Final = "masked 0"
@@ -185,8 +185,6 @@ def has_mask(value: Any) -> bool:
 
 def mask_flags(value: Any) -> Iterator[bool]:
     """Yield for each value that could be a mask whether it is one."""
-    if isinstance(value, dict | list):
-        for inner in value.values() if isinstance(value, dict) else value:
-            yield from mask_flags(inner)
-    elif value not in (None, "") and not isinstance(value, bool):
-        yield isinstance(value, str) and bool(_MASK.fullmatch(value))
+    for _, leaf in leaves(value):
+        if leaf not in (None, "") and not isinstance(leaf, bool):
+            yield isinstance(leaf, str) and bool(_MASK.fullmatch(leaf))

@@ -128,12 +128,12 @@ class _ServerMetrics(Collector):
 
         reloads = CounterMetricFamily("podlaw_reloads", "Attempts to load changed rules.", labels=("result",))
         for result, succeeded in (("success", True), ("failure", False)):
-            reloads.add_metric((result,), self._server.reloads[succeeded])
+            reloads.add_metric((result,), self._server.reloader.reloads[succeeded])
         yield reloads
         yield GaugeMetricFamily(
             "podlaw_last_reload_successful",
             "0 while the rules in a folder are not those that answer, else 1.",
-            self._server.load_error is None,
+            self._server.reloader.load_error is None,
         )
         if (rules := dispatcher.rules) is not None:
             labels = {"version": rules.loaded.version, "digest": rules.loaded.digest}

@@ -137,6 +137,7 @@ class RuleWatcher:
     def __init__(self) -> None:
         self.note_load(())
         self._look_requested = asyncio.Event()
+        self._is_reload_requested = False
 
     def note_load(self, states: Sequence[FolderState]) -> None:
         """Compare the folders from now on with what a load has read, whether or not that load succeeds."""
@@ -147,6 +148,11 @@ class RuleWatcher:
         """Make :meth:`wait_for_change` take its next look at once."""
         self._look_requested.set()
 
+    def request_reload(self) -> None:
+        """Make :meth:`wait_for_change` return, even if nothing has changed."""
+        self._is_reload_requested = True
+        self._look_requested.set()
+
     async def wait_for_change(self, look_seconds: float = LOOK_SECONDS) -> None:
         """Look at regular intervals until there is a change. A thread reads the files, so that no call waits."""
         while True:
@@ -154,6 +160,9 @@ class RuleWatcher:
                 async with asyncio.timeout(look_seconds):
                     await self._look_requested.wait()
             self._look_requested.clear()
+            if self._is_reload_requested:
+                self._is_reload_requested = False
+                return
 
             # Only the reading is in the thread, which goes on after a cancellation, and so must change nothing.
             if self._compare(await asyncio.to_thread(self._look)):

@@ -6,14 +6,13 @@ Suppose that a quota has 4 CPUs left, and that a new Deployment has five replica
 Pod. :func:`check_room` returns a copy of that verdict, with a finding that the quota is too small for all five.
 """
 
-from collections import defaultdict
 from collections.abc import Sequence
 from copy import deepcopy
 from dataclasses import replace
-from typing import Final, NamedTuple
+from typing import Final
 
 from podlaw.manifests.json_path import changed
-from podlaw.manifests.units.subjects import Owner
+from podlaw.manifests.units.subjects import POD, Owner
 from podlaw.messages.responses.outcome import is_rejected
 from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
@@ -23,14 +22,6 @@ from podlaw.workloads.namespace_findings import shortages_among
 from podlaw.workloads.namespace_request import AMOUNTS, evaluated_template, namespace_object, namespace_request
 
 _ABOUT_UPDATES: Final = (FindingTopic.STUCK_UPDATE, FindingTopic.UPDATE)
-
-
-class _GroupKey(NamedTuple):
-    """Identifies a Pod template in one state of the cluster, such as before or after a new quota."""
-
-    workload: str
-    template: str
-    state_id: int
 
 
 async def check_room(
@@ -77,13 +68,14 @@ def _with_shortages(pod: Evaluated, response: pb.EvaluateResponse | None, *, is_
 
 
 def _group_by_template(results: Sequence[Evaluated]) -> list[list[Evaluated]]:
-    """Group each Pod of a workload with its claims, as far as they have verdicts."""
-    groups = defaultdict(list)
+    """Group each Pod of a workload with the claims that follow it."""
+    groups: list[list[Evaluated]] = []
     for result in results:
-        owner = result.subject.owner
-        if owner is not None and result.verdict is not None:
-            groups[_GroupKey(str(owner), owner.group, id(result.state))].append(result)
-    return list(groups.values())
+        if result.subject.kind == POD:
+            groups.append([result])
+        elif groups:
+            groups[-1].append(result)
+    return groups
 
 
 def _build_request(

@@ -10,8 +10,8 @@ The id starts with the time of the call in UTC, so ``--prefix 2026-12-16`` repla
 If the node of a request cannot be logged, the answer about admission still makes a case, with a ``note``.
 """
 
-import time
 from collections.abc import Iterator, Mapping
+from datetime import UTC, datetime
 from typing import Any, Final
 
 from podlaw.cases.answering.whole_call import NODE_OBJECTS
@@ -51,16 +51,13 @@ def make_cases(entry: Entry, policies: PolicyCache) -> Iterator[dict[str, Any]]:
 
     :raises NodeTooLargeError: after the other cases, if a request has none for that reason.
     """
-    timestamp = _format_time(entry.seconds)
+    timestamp = f"{datetime.fromtimestamp(entry.seconds, UTC):%Y-%m-%dT%H:%M:%S.%fZ}"
     has_lost_case = False
     for number, (request, response) in enumerate(exchanges(entry)):
         assume_control_plane(request, entry.control_plane)
-        case: dict[str, Any] | None
+        make_case = _make_case_under_load if entry.lost_nodes and request.HasField("node") else _make_case
         try:
-            if entry.lost_nodes and request.HasField("node"):
-                case = _make_case_under_load(request, response, policies)
-            else:
-                case = _make_case(request, response, policies)
+            case = make_case(request, response, policies)
         except _NodeNeededError:
             has_lost_case = True
             continue
@@ -142,10 +139,3 @@ def _build_case(
 
 def _node_bytes(case_input: Mapping[str, Any]) -> int:
     return sum(len(encode(case_input[name])) for name in NODE_OBJECTS if name in case_input)
-
-
-def _format_time(seconds: float) -> str:
-    """Return a Unix time in the form ``2025-01-31T12:00:00.000000Z``."""
-    date_and_time = time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(seconds))
-    microseconds = int(seconds % 1 * 1e6)
-    return f"{date_and_time}.{microseconds:06d}Z"

@@ -174,7 +174,9 @@ def build_case_input(logged: LoggedRequest, *, with_node: bool) -> dict[str, Any
 def _with_injector_annotations(masked: dict[str, Any], logged: LoggedRequest) -> dict[str, Any]:
     """Put back the annotations that turn a sidecar on or off, because the outcome can depend on them."""
     signs = find_injector_signs(logged.engine_request, logged.policy)
-    for name, metadata in signs.metadata.items() if signs else ():
+    if not signs:
+        return masked
+    for name, metadata in signs.metadata.items():
         for key, value in metadata.get("annotations", {}).items():
             masked = changed(masked, (name, "metadata", "annotations", key), value)
     return masked

@@ -11,7 +11,7 @@ from podlaw.cli.rules_folder import rules_folder
 from podlaw.cluster.errors import ClusterError
 from podlaw.installation import missing_extra
 from podlaw.server.calls import Call, CallLog
-from podlaw.server.jobs import Locks
+from podlaw.server.jobs import LoadRequest, Locks
 from podlaw.server.log import log_to
 from podlaw.server.process import Settings
 from podlaw.server.tls import https_context
@@ -36,13 +36,15 @@ def run(options: argparse.Namespace) -> int:
         listen="",  # no gRPC address: the webhook has its own HTTPS server
         workers=options.workers,
         waiting=options.waiting,
-        remembered=options.remember,
         delay_seconds=options.delay,
         grace_seconds=options.grace,
         observers=(_log_failure, webhook.metrics.observe),
-        prepares_changes=True,  # a review has no time to compile rules, and its object could pass unchecked
-        locks=Locks.REQUIRE if options.locked else Locks.ENFORCE,
-        simulates=False,
+        loading=LoadRequest(
+            cache_mib=options.remember,
+            locks=Locks.REQUIRE if options.locked else Locks.ENFORCE,
+            simulates=False,
+            prepares_all=True,  # a review has no time to compile rules, and its object could pass unchecked
+        ),
     )
     with log_to(sys.stderr, options.log_level.upper()):
         return asyncio.run(logged(rules, settings, webhook, log))

@@ -33,9 +33,8 @@ def reword_for_page(data: dict[str, Any]) -> None:
 
 def _word_finding(explanation: dict[str, str]) -> str:
     """Return the summary of a finding for the page; "" if the usual one will do."""
-    if "missingInputs" in explanation and "undecidedRule" in explanation:
-        lack = (
-            f"{explanation['undecidedRule']} depends on what the manifests do not show ({explanation['missingInputs']})"
-        )
+    rule, inputs = explanation.get("undecidedRule"), explanation.get("missingInputs")
+    if rule and inputs:
+        lack = f"{rule} depends on what the manifests do not show ({inputs})"
         return f"{lack}. If that is an object of your cluster, paste that object too"
     return explanation.get("onPage") or explanation.get("beforeStep", "")
