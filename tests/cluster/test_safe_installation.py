@@ -162,6 +162,28 @@ def test_helm_upgrades_from_the_plain_path_and_back_as_the_changelog_says(cluste
         assert registered_paths(cluster) == {"/review", "/mutate"}
 
 
+@pytest.mark.parametrize("way_back", ["old chart", "helm rollback"])
+def test_a_rollback_as_the_changelog_says_repairs_rollout_undo(cluster, proxy, tmp_path, way_back):
+    during, afterwards = map(str.split, re.findall(r"`(--set webhook.failurePolicy=\w*)`", CHANGELOG))
+    release(cluster, "install", values={"rules": house_rules(tmp_path)}, chart=RELEASED)
+    replica_sets = partial(cluster.items, "/apis/apps/v1/namespaces/policy/replicasets")
+    wait_until(lambda: len(replica_sets()) == 2)
+    release(cluster, "upgrade", "--reset-then-reuse-values", *afterwards, values={})
+    wait_until(lambda: len(replica_sets()) == 4)
+    with serving_pod(cluster, proxy, tmp_path):
+        wait_for_secrets(cluster)
+
+    undone = cluster.kubectl("rollout", "undo", "deployment/podlaw-webhook", "-n", "policy")
+    assert undone.returncode == 0, undone.stderr
+    with serving_pod(cluster, proxy, tmp_path):
+        wait_until(lambda: "could not find the requested resource" in creation(cluster))
+        if way_back == "old chart":
+            release(cluster, "upgrade", "--reset-then-reuse-values", *during, values={}, chart=RELEASED)
+        else:
+            release(cluster, "rollback")
+        wait_until(lambda: "more than 8Gi" in creation(cluster))
+
+
 def test_later_upgrades_and_rollbacks_lose_no_review(cluster, proxy, tmp_path):
     values = {"rules": house_rules(tmp_path), "webhook": {"houseDefaults": True}}
     release(cluster, "install", "--wait", values=values)
