@@ -11,6 +11,7 @@ Overhead only raises a total, and it is added to a limit only if that limit exis
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
+from typing import Final, NamedTuple
 
 from podlaw.engine.checker.base import coerce
 from podlaw.engine.checker.expressions import Checker
@@ -20,7 +21,24 @@ from podlaw.engine.checker.named_values import expand
 from podlaw.engine.checker.reachability import MIRRORED, OPPOSITES, named
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.syntax.expression_tree import Tree
-from podlaw.engine.syntax.types import NUMBER
+from podlaw.engine.syntax.types import BOOL, NUMBER
+
+# The sections of missing-values.json.
+_LIMITS: Final = "limits with overhead"
+_REQUESTS: Final = "requests with overhead"
+
+
+class _Comparison(NamedTuple):
+    """A comparison such as ``total > bound``, with the side that overhead may change on the left."""
+
+    total: Term
+    operator: str
+    bound: Term
+
+    @property
+    def needs_low_total(self) -> bool:
+        """Whether a higher total can make it false, but never true."""
+        return self.operator in ("<", "<=") or (self.operator == "=" and is_zero(self.bound))
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,29 +58,38 @@ class Totals:
         if test.operation not in ("test", "compare"):
             return False
         amounts = [part for part in test.parts if not is_zero(part)]
-        return len(amounts) == 1 and self._is_total(amounts[0], "limits with overhead")
+        return len(amounts) == 1 and self._is_total(amounts[0], _LIMITS)
 
-    def list_ways_to_change(self, test: Term, *, outcome: bool) -> list[Term] | None:
-        """Return conditions of which one must hold for overhead to give a test this outcome; None if it always can."""
+    def relax(self, test: Term, as_sent: Term, *, outcome: bool) -> Term | None:
+        """Return a condition that holds wherever some overhead gives a test this outcome, or None if none is known.
+
+        ``as_sent`` is the condition that the test has this outcome without any overhead.
+        """
+        comparison = self._read_comparison(test, outcome=outcome)
+        if comparison is None:
+            return None
+
+        total = comparison.total
+        is_limit = self._is_total(total, _LIMITS)
+        # Overhead can add a request that the Pod lacks, so the rule must count a missing one, as in `otherwise 0`.
+        is_request = self._is_total(total, _REQUESTS) and named(total).operation == "otherwise"
+        if comparison.needs_low_total and (is_limit or is_request):
+            return as_sent
+        if is_limit:
+            has_limit = replace(test, parts=(total, _make_zero(total, test)), data="!=")
+            return Term("or", BOOL, optional=False, tree=test.tree, parts=(as_sent, has_limit))
+        return None
+
+    def _read_comparison(self, test: Term, *, outcome: bool) -> _Comparison | None:
+        """Return what holds if a test has this outcome, provided that it compares an unknown value with a known one."""
         if test.operation != "compare" or test.data == "in":
             return None
-        total, bound = test.parts
+        left, right = test.parts
         operator = test.data if outcome else OPPOSITES[test.data]
-        if self.reads_missing_input(bound):
-            total, bound, operator = bound, total, MIRRORED[operator]
-        if self.reads_missing_input(bound):
-            return None
-
-        is_limit = self._is_total(total, "limits with overhead")
-        # Overhead can add a request that the Pod lacks, which therefore has to count as 0.
-        is_request = named(total).operation == "otherwise" and self._is_total(total, "requests with overhead")
-        needs_low_total = operator in ("<", "<=") or (operator == "=" and is_zero(bound))
-        if needs_low_total and (is_limit or is_request):
-            return []
-        if is_limit:
-            written_zero = Tree("number", "0", (), test.tree.place, written="0")
-            zero = coerce(Term("constant", NUMBER, optional=False, tree=written_zero, data="0"), total.type)
-            return [replace(test, parts=(total, zero), data="!=")]
+        if not self.reads_missing_input(right):
+            return _Comparison(left, operator, right)
+        if not self.reads_missing_input(left):
+            return _Comparison(right, MIRRORED[operator], left)
         return None
 
     def _is_total(self, term: Term, section: str) -> bool:
@@ -70,9 +97,19 @@ class Totals:
         total = without_conversions(term)
         if (expanded := self.expand(total)) is not total:
             return self._is_total(expanded, section)
+
+        # In `pod.totalLimits["cpu"]`, the definition totalLimits is called for `pod`, and "cpu" is the key.
         call, *keys = total.parts if total.operation == "index" else (total,)
         call = named(call)
         if call.operation != "apply" or call.data not in read_section(section):
             return False
-        files = (self.checker.sources[name].place.file for name in self.checker.limits.list_used_definitions(call))
-        return all(map(self.is_shipped, files)) and not any(map(self.reads_missing_input, (*call.parts, *keys)))
+        definitions = self.checker.limits.list_used_definitions(call)
+        is_built_in = all(self.is_shipped(self.checker.sources[name].place.file) for name in definitions)
+        has_known_arguments = not any(map(self.reads_missing_input, (*call.parts, *keys)))
+        return is_built_in and has_known_arguments
+
+
+def _make_zero(total: Term, test: Term) -> Term:
+    """Return a 0 of the type of a total, as if it were written in a test."""
+    written = Tree("number", "0", (), test.tree.place, written="0")
+    return coerce(Term("constant", NUMBER, optional=False, tree=written, data="0"), total.type)
