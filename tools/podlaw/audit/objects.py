@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final, NamedTuple
 
 from podlaw.conformance.case_files.mask_repairs import with_quota_namespaces
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.objects.names import workload_title
 from podlaw.manifests.objects.pod_groups import has_ended
 from podlaw.manifests.objects.stored_pods import as_replaced, is_existing_pod, is_stored, may_have_been_resized
@@ -67,7 +67,7 @@ def found(value: Any, kind: str, cluster: str) -> Iterator[Found | Left]:
     elif is_existing_pod(value, kind):
         pod = _replacement_for(value, cluster)
         yield pod
-        if isinstance(pod, Found):
+        if isinstance(pod, Found) and _has_ephemeral_volumes(value):
             for claim in ephemeral_claims(pod.subject):
                 yield pod._replace(kind=CLAIM, value=claim.value)
     elif is_logged_call(value):
@@ -82,6 +82,11 @@ def is_logged_call(value: dict[str, Any]) -> bool:
 def namespace_of(value: Any) -> str:
     """Return the namespace of an object in an audit."""
     return text_at(value, "metadata", "namespace") or "default"
+
+
+def _has_ephemeral_volumes(pod: dict[str, Any]) -> bool:
+    """Few Pods have one, and this is far quicker than listing their claims."""
+    return any(isinstance(volume, dict) and "ephemeral" in volume for volume in items_at(pod, "spec", "volumes"))
 
 
 def _replacement_for(pod: dict[str, Any], cluster: str) -> Found | Left:
