@@ -78,3 +78,18 @@ def test_a_failed_test_names_the_rule_that_rejected(policy, tmp_path, expect, fa
     case = {"name": "a", "kubernetes": "1.35", "given": {"pod": {"spec": {"nodeName": "a"}}}, "expect": expect}
     (tmp_path / "tests.yaml").write_text(json.dumps({"tests": "given", "cases": [case]}))
     assert [result.failure for result in run_tests(policy, tmp_path / "tests.yaml")] == [failure]
+
+
+@pytest.mark.parametrize(
+    ("namespace", "failure"),
+    [
+        ("blog", "allowed is True, not False; a LimitRange or quota is skipped: give it the namespace of the object"),
+        ("shop", ""),
+    ],
+)
+def test_a_failed_test_names_no_rejection_by_a_skipped_limit_range(policy, tmp_path, namespace, failure):
+    bounds = {"metadata": {"namespace": namespace}, "spec": {"limits": [{"type": "Container", "max": {"cpu": 1}}]}}
+    given = {"container": {"limits": {"cpu": 2}}, "pod.metadata": {"namespace": "shop"}, "limitRanges": [bounds]}
+    case = {"name": "a", "kubernetes": "1.35", "given": given, "expect": {"allowed": False}}
+    (tmp_path / "tests.yaml").write_text(json.dumps({"tests": "given", "cases": [case]}))
+    assert [result.failure for result in run_tests(policy, tmp_path / "tests.yaml")] == [failure]

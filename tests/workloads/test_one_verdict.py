@@ -157,6 +157,14 @@ def test_why_fails_if_the_quota_of_the_cluster_is_too_small(podlaw, tmp_path, re
     assert ask_why(podlaw, tmp_path / "files", quota({"pods": "2"})).status == status
 
 
+def test_why_does_not_count_a_failing_workload_as_admitted(podlaw, tmp_path):
+    save(tmp_path / "files/web.yaml", deployment(replicas=3))
+    assert "would be admitted" not in ask_why(podlaw, tmp_path / "files", quota({"pods": "2"})).out
+
+    save(tmp_path / "files/api.yaml", within("default", deployment(name="api")))
+    assert "1 other would be admitted" in ask_why(podlaw, tmp_path / "files", quota({"pods": "2"})).out
+
+
 @pytest.mark.parametrize(("line", "status"), [("", 1), ("  namespace: blog\n", 0)], ids=["none", "another"])
 def test_a_template_does_not_get_the_namespace_of_the_context(podlaw, tmp_path, line, status):
     """kubectl cannot apply a template, so another tool will, with a namespace of its own."""

@@ -41,8 +41,8 @@ def choose_sign(answer: Answer, warnings: Sequence[pb.Finding], documents: Docum
 def admitted_count_lines(
     answers: Sequence[Answer], documents: Documents, style: Style, *, has_earlier_entries: bool
 ) -> Iterator[str]:
-    """Yield one line for all admitted objects, if there are any."""
-    admitted = [answer for answer in answers if answer.outcome is Outcome.ADMITTED]
+    """Yield one line for all admitted objects, except those that fail for another cause, such as a shortage."""
+    admitted = [answer for answer in answers if answer.outcome is Outcome.ADMITTED and not answer.fails]
     if not admitted:
         return
 
