@@ -1,19 +1,20 @@
 """Counts the existing Pods and the logged calls in a part of a file, and what cannot be read in it.
 
-Manifests are left to :mod:`.namespaces`.
+Manifests are left to :mod:`.namespaces`. :class:`.RowKind` says what each kind of row means.
 """
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Container, Iterator, Sequence
+from dataclasses import dataclass
 from itertools import batched
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
 from podlaw.audit.answers import Answers
 from podlaw.audit.decoding import decoded, items
-from podlaw.audit.files import Part, Record, records_and_gaps
+from podlaw.audit.files import Part, records_and_gaps
 from podlaw.audit.objects import Found, found, namespace_of
-from podlaw.audit.question import Question
-from podlaw.audit.rows import RowKind, Tally, TroubledWorkload, in_cluster
+from podlaw.audit.rows import RemarkRow, Row, RowKind, Tally, TextRow, TroubledWorkload, error_row, in_cluster
+from podlaw.audit.sides import Sides
 from podlaw.engine.cache import no_garbage
 from podlaw.manifests.decoding.decoder import DuplicateKey, ManifestError
 from podlaw.manifests.json_path import text_at
@@ -28,7 +29,10 @@ _BATCH: Final = 500
 """How many objects are evaluated together."""
 
 
-class _Located(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class _Pending:
+    """An object that still has to be evaluated, with the name and the place of the object that it was found in."""
+
     found: Found
     name: str
     place: str
@@ -38,58 +42,65 @@ def count(part: Part, answers: Answers) -> Tally:
     """Return the tally of a part of a file; raise :class:`OSError` if it cannot be read."""
     tally: Tally = Counter()
     with no_garbage():  # decoded records contain no cycles, and looking for them takes half of the time
-        for batch in batched(_read_part(part, answers.sides.question, tally), _BATCH, strict=False):
-            results = answers.about([item.found for item in batch])
-            for (created, name, place), result in zip(batch, results, strict=True):
-                if result.error:
-                    tally[RowKind.ERROR, place, in_cluster(created.workload, part.cluster), result.error] += 1
-                if result.quota_usage and not is_replaced_already(created.value):
-                    pod = part.cluster, created.namespace, created.workload, name  # two files can have the same Pod
-                    tally[RowKind.REPLACED, *pod, *result.quota_usage] = 1
-
-            for result, replicas in Counter(results).items():
-                for row, amount in result.rows.items():
-                    tally[row] += amount * replicas
-    return +tally
+        for batch in batched(_read_part(part, answers.sides), _BATCH, strict=False):
+            tally.update(item for item in batch if not isinstance(item, _Pending))
+            tally.update(_evaluate([item for item in batch if isinstance(item, _Pending)], answers))
+    return +tally  # without the rows that count nothing, such as a request of 0
 
 
-def _read_part(part: Part, question: Question, tally: Tally) -> Iterator[_Located]:
-    """Yield the objects to evaluate, and add to the tally what needs no evaluation."""
-    for item in records_and_gaps(part):
-        if isinstance(item, Gap):
-            tally[RowKind.GAP, str(item.count), str(item.total), item.server_id] += 1
+def _evaluate(objects: Sequence[_Pending], answers: Answers) -> Tally:
+    tally: Tally = Counter()
+    results = answers.about([item.found for item in objects])
+    for result, replicas in Counter(results).items():
+        tally.update({row: amount * replicas for row, amount in result.rows.items()})
+
+    # Replicas share a result, but these rows are about one object.
+    for item, result in zip(objects, results, strict=True):
+        pod = item.found
+        if result.error:
+            tally[error_row(item.place, result.error, about=in_cluster(pod.workload, pod.cluster))] += 1
+        if result.quota_usage and not is_replaced_already(pod.value):
+            tally[RowKind.REPLACED, pod.cluster, pod.namespace, pod.workload, item.name, *result.quota_usage] += 1
+    return tally
+
+
+def _read_part(part: Part, sides: Sides) -> Iterator[_Pending | Row]:
+    """Yield the objects to evaluate, and the rows that need no evaluation."""
+    for record in records_and_gaps(part):
+        if isinstance(record, Gap):
+            yield RowKind.GAP, str(record.count), str(record.total), record.server_id
             continue
-        place = f"{part.file}:{item.line}"
-        for value, kind in _decode(item, part, question, tally):
-            if is_existing_pod(value, kind) and len(question.sides) == 1:
-                _note_status(value, part.cluster, question, tally)
-            for created in found(value, kind, part.cluster):
-                if isinstance(created, Found):
-                    yield _Located(created, text_at(value, "metadata", "name"), place)
-                elif created.is_error:
-                    tally[RowKind.ERROR, place, "", created.reason] += 1
-                else:
-                    tally[RowKind.SKIPPED, created.reason] += 1
+
+        place = f"{part.file}:{record.line}"
+        duplicates: list[DuplicateKey] = []
+        try:
+            for document in decoded(record, part, duplicates):
+                for value, kind in items(document):
+                    yield from _read_object(value, kind, place, part.cluster, sides)
+        except ManifestError as error:
+            yield error_row(place, str(error))
+        if DUPLICATE_KEY not in sides.question.ignored:
+            for key in duplicates:
+                yield RemarkRow(RowKind.WARNING, f"{part.file}:{record.line + key.line - 1}", str(key))
 
 
-def _decode(record: Record, part: Part, question: Question, tally: Tally) -> Iterator[tuple[Any, str]]:
-    """Yield the objects in a record with their kinds, and add its mistakes to the tally."""
-    duplicates: list[DuplicateKey] = []
-    try:
-        for document in decoded(record, part, duplicates):
-            yield from items(document)
-    except ManifestError as error:
-        tally[RowKind.ERROR, f"{part.file}:{record.line}", "", str(error)] += 1
-    if DUPLICATE_KEY not in question.ignored:
-        for key in duplicates:
-            tally[RowKind.WARNING, f"{part.file}:{record.line + key.line - 1}", str(key)] += 1
+def _read_object(value: Any, kind: str, place: str, cluster: str, sides: Sides) -> Iterator[_Pending | Row]:
+    if is_existing_pod(value, kind) and not sides.is_comparison:  # a status is the same on both sides
+        yield from _status_rows(value, cluster, sides.question.ignored)
+    for item in found(value, kind, cluster):
+        if isinstance(item, Found):
+            yield _Pending(item, text_at(value, "metadata", "name"), place)
+        elif item.is_error:
+            yield error_row(place, item.reason)
+        else:
+            yield TextRow(RowKind.SKIPPED, item.reason)
 
 
-def _note_status(pod: dict[str, Any], cluster: str, question: Question, tally: Tally) -> None:
-    """Note the failure that a Pod reports, even if it has finished."""
+def _status_rows(pod: dict[str, Any], cluster: str, ignored: Container[str]) -> Iterator[Row]:
+    """Yield the failure that the status of a Pod reports, even if that Pod has finished."""
     if reports_trouble(pod):
         name, generate_name = workload_name(pod, POD).name, text_at(pod, "metadata", "generateName")
-        tally[RowKind.TROUBLED, *TroubledWorkload(cluster, namespace_of(pod), name, generate_name)] = 1
+        yield RowKind.TROUBLED, *TroubledWorkload(cluster, namespace_of(pod), name, generate_name)
     warning = find_saved_failure(pod, POD)
-    if warning is not None and warning.name not in question.ignored:
-        tally[RowKind.SAVED, in_cluster(workload_title(pod, POD), cluster), warning.summary] += 1
+    if warning is not None and warning.name not in ignored:
+        yield RemarkRow(RowKind.SAVED, in_cluster(workload_title(pod, POD), cluster), warning.summary)

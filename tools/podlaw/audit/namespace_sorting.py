@@ -18,7 +18,7 @@ from podlaw.audit.files import Part
 from podlaw.audit.namespace_files import Entry, ObjectWriter
 from podlaw.audit.objects import is_logged_call, namespace_of
 from podlaw.audit.question import NamespaceKey
-from podlaw.audit.rows import RowKind, Tally, TroubledWorkload
+from podlaw.audit.rows import Tally, TroubledWorkload, error_row
 from podlaw.audit.secret_data import without_data
 from podlaw.manifests.json_path import at
 from podlaw.manifests.objects.names import workload_name
@@ -37,9 +37,10 @@ _PREFIX: Final = re2.compile(rb"generateName[\"']?\s*:\s*[\"']?([\w.-]+)")
 
 
 class SortedObjects:
-    """The objects in ``unit_files`` are evaluated with their repository, and are here only as evidence."""
+    """The temporary files of all namespaces."""
 
     def __init__(self, folder: Path, unit_files: Container[str]) -> None:
+        """``unit_files`` are evaluated with their repository, so they give no namespace anything to evaluate."""
         self.files = ObjectWriter(folder)
         self.namespaces: dict[NamespaceKey, None] = {}
         """Those that have objects to evaluate, in the order of the input."""
@@ -48,35 +49,32 @@ class SortedObjects:
 
     def sort(self, parts: Sequence[Part], troubled: Collection[TroubledWorkload]) -> None:
         """Write the objects of each namespace in the order of the input, and the Pods of some workloads apart."""
-        lacking_pods = self._add_manifests(parts)
-        workloads = {(workload.cluster, workload.namespace, workload.name) for workload in troubled}
-        names = {name.encode(errors="replace") for item in troubled for name in (item.name, item.generate_name)}
-        if lacking_pods or troubled:
-            for key, entry in _read_entries(parts, lambda text: bool(lacking_pods) or not _is_other_pod(text, names)):
-                if entry.is_running_pod and key in lacking_pods:
-                    self._add(key, entry)
-                elif entry.is_running_pod and (*key, workload_name(entry.value, POD).name) in workloads:
-                    self._write((*key, TROUBLED), entry)
+        needs = _PodNeeds()
+        for key, entry in _read_entries(parts, lambda text: not _looks_like_owned_pod(text)):
+            if not entry.is_running_pod:
+                self._add_for_evaluation(key, entry)
+                needs.note(key, entry)
+        if needs.namespaces or troubled:
+            self._add_running_pods(parts, needs.namespaces, troubled)
         self.files.flush()
 
-    def _add_manifests(self, parts: Sequence[Part]) -> set[NamespaceKey]:
-        """Add all but the running Pods. Return the namespaces that need those too."""
-        with_events, with_usage, with_manifests = set(), set(), set()
-        for key, entry in _read_entries(parts, lambda text: not _looks_like_owned_pod(text)):
-            if entry.is_running_pod:
-                continue
-            self._add(key, entry)
-            if is_rejection_event(entry.value, entry.kind):
-                with_events.add(key)
-            if entry.kind == QUOTA and at(entry.value, ("status", "used")):
-                with_usage.add(key)
-            may_be_new = not is_stored(entry.value) or find_count_path(entry.kind, entry.value)
-            if entry.kind not in LIMITING and may_be_new:
-                with_manifests.add(key)
-        # Only the running Pods show whether such an event is out of date, and whether that usage is the manifests' own.
-        return with_events | (with_usage & with_manifests)
+    def _add_running_pods(
+        self, parts: Sequence[Part], namespaces: Collection[NamespaceKey], troubled: Collection[TroubledWorkload]
+    ) -> None:
+        """Add all running Pods of some namespaces. In the others, write those of the troubled workloads apart."""
+        workloads = {(workload.cluster, workload.namespace, workload.name) for workload in troubled}
+        names = {name.encode(errors="replace") for item in troubled for name in (item.name, item.generate_name)}
 
-    def _add(self, key: NamespaceKey, entry: Entry) -> None:
+        def is_worth_decoding(text: bytes) -> bool:
+            return bool(namespaces) or not _is_other_pod(text, names)
+
+        for key, entry in _read_entries(parts, is_worth_decoding):
+            if entry.is_running_pod and key in namespaces:
+                self._add_for_evaluation(key, entry)
+            elif entry.is_running_pod and (*key, workload_name(entry.value, POD).name) in workloads:
+                self._write((*key, TROUBLED), entry)
+
+    def _add_for_evaluation(self, key: NamespaceKey, entry: Entry) -> None:
         self._write(key, entry)
         if entry.file not in self._unit_files:
             self.namespaces[key] = None
@@ -85,7 +83,31 @@ class SortedObjects:
         try:
             self.files.append(key, entry)
         except RecursionError:
-            self.errors[RowKind.ERROR, f"{entry.file}:{entry.line}", "", TOO_DEEP] += 1
+            self.errors[error_row(f"{entry.file}:{entry.line}", TOO_DEEP)] += 1
+
+
+class _PodNeeds:
+    """Finds the namespaces that cannot be evaluated without their running Pods."""
+
+    def __init__(self) -> None:
+        self._with_rejections: set[NamespaceKey] = set()
+        self._with_usage: set[NamespaceKey] = set()
+        self._with_new_objects: set[NamespaceKey] = set()
+
+    @property
+    def namespaces(self) -> set[NamespaceKey]:
+        """Pods show whether a rejection is out of date, and whether a quota's usage includes the new objects."""
+        return self._with_rejections | (self._with_usage & self._with_new_objects)
+
+    def note(self, key: NamespaceKey, entry: Entry) -> None:
+        """Note an object of a namespace."""
+        if is_rejection_event(entry.value, entry.kind):
+            self._with_rejections.add(key)
+        if entry.kind == QUOTA and at(entry.value, ("status", "used")):
+            self._with_usage.add(key)
+        lacks_status = bool(find_count_path(entry.kind, entry.value))  # then its number of Pods is not known
+        if entry.kind not in LIMITING and (lacks_status or not is_stored(entry.value)):
+            self._with_new_objects.add(key)
 
 
 def _read_entries(parts: Sequence[Part], is_wanted: Callable[[bytes], bool]) -> Iterator[tuple[NamespaceKey, Entry]]:
