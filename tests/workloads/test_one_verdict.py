@@ -7,6 +7,7 @@ import pytest
 
 from podlaw.api import evaluate_manifests
 from podlaw.cli.page.calls import answer_evaluate
+from podlaw.manifests.json_path import changed
 from podlaw.server.jobs import Job
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.v1 import policy_pb2_grpc
@@ -14,8 +15,9 @@ from tests.audit.objects import save, stored
 from tests.builders import container, deployment, limit_range, namespace, node, pod, quota, within
 from tests.cluster.fake_cluster import fake_cluster
 from tests.repetition import long_except
+from tests.rule_folders import HOUSE_POLICY, write
 from tests.situations import SITUATIONS, list_files, list_situations
-from tests.workloads.stored import replica
+from tests.workloads.stored import replica, replica_set
 
 
 class Verdict(NamedTuple):
@@ -225,3 +227,33 @@ def test_the_service_reports_a_death_as_the_command_does(podlaw, stub, tmp_path,
     for response in (stub.EvaluateManifests(request_for(file)), evaluate_manifests(file)):
         findings = response.objects[0].verdict.findings
         assert [finding.summary for finding in findings if finding.name == "status/died"] == printed
+
+
+# A house rule about a whole namespace
+
+BUDGET = """ruleset: budget
+version: 1.0.0
+stage: apply
+rules:
+- name: total
+  let:
+    total: sum of template.copies for one in objects for template in one.templates
+  when: total > 4
+  {effect}: there are too many Pods
+"""
+FINISHED = stored(pod(name="old", nodeName="n1")) | {"status": {"phase": "Succeeded"}}
+IDLE = changed(replica_set({}), ("spec", "replicas"), 0)
+
+
+@pytest.fixture(scope="module", params=["deny", "warn"])
+def budget_options(request, tmp_path_factory):
+    files = {"policy.yaml": HOUSE_POLICY, "budget.yaml": BUDGET.format(effect=request.param)}
+    return "--rules", write(tmp_path_factory.mktemp("house"), files), *["--strict"] * (request.param == "warn")
+
+
+@pytest.mark.parametrize("past", [FINISHED, IDLE], ids=["a finished Pod", "an idle ReplicaSet"])
+@pytest.mark.parametrize("replicas", [5, 3])
+def test_the_past_does_not_hide_a_finding_about_its_namespace(podlaw, tmp_path, budget_options, past, replicas):
+    file = save(tmp_path / "all.yaml", stored(deployment(replicas=replicas)), past)
+    for command in ("evaluate", "audit"):
+        assert podlaw(command, "-f", file, *budget_options).status == (replicas > 4), command

@@ -7,17 +7,18 @@ The rules name an object by its path in the request. For a namespace with three 
     objects[3] and later                stand-ins for workloads that cannot be evaluated, and the Namespace itself
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping, Sequence, Set
 from typing import Final
 
 from podlaw.engine.verdict import UNDECIDED_RULE, UNKNOWN_VARIABLE, is_undecided_check
 from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA
 from podlaw.messages.responses.undecided import is_about_unreadable_field
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import RefusedQuestion
+from podlaw.workloads.answer import Answer, RefusedQuestion
 from podlaw.workloads.namespace_findings import WHOLE_NAMESPACE, parse_request_path
 from podlaw.workloads.namespace_members import Member, MemberIndex
 from podlaw.workloads.namespace_question import NamespaceQuestion
+from podlaw.workloads.past_objects import find_past
 
 _NOT_CHECKED: Final = "notChecked"
 _CONSTRAINT_KINDS: Final = {"resourceQuotas": QUOTA, "limitRanges": LIMIT_RANGE}
@@ -42,16 +43,18 @@ def route_finding(finding: pb.Finding, question: NamespaceQuestion, index: Membe
     finding.summary = f"namespace {namespace}: {finding.summary}"
     if finding.rule.house:
         finding.explanation.more[WHOLE_NAMESPACE] = namespace
-    return max(reversed(members), key=_suitability)
+    past = find_past([answer for member in question.all_members for answer in member.answers])
+    return max(reversed(members), key=lambda member: _suitability(member, past))
 
 
-def _suitability(member: Member) -> tuple[bool, ...]:
+def _suitability(member: Member, past: Set[Answer]) -> tuple[bool, ...]:
     """Rank a member for a finding about its namespace. Earlier criteria count more: an admitted workload is best."""
     has_no_errors = all(answer.verdict is not None for answer in member.answers)
+    can_fail = past.isdisjoint(member.answers)  # what has ended fails no run
     is_admitted = has_no_errors and not any(answer.refused for answer in member.answers)
     is_evaluated = bool(member.answers)
     is_constraint = member.subject.kind in LIMITING
-    return has_no_errors, is_admitted, is_evaluated, not is_constraint
+    return has_no_errors, can_fail, is_admitted, is_evaluated, not is_constraint
 
 
 def report_finding(finding: pb.Finding, member: Member, ignored: Mapping[str, str]) -> None:

@@ -11,15 +11,20 @@ from podlaw.workloads.answer import Answer
 
 def without_past_failures(answers: Sequence[Answer]) -> Iterator[Answer]:
     """Yield the answers. An object that nothing creates again is "not checked" where it would fail."""
-    workloads = {(answer.unit, *answer.subject.object_key) for answer in answers if answer.subject.owner}
+    past = find_past(answers)
     for answer in answers:
-        is_past = _is_past(answer, workloads)
-        if answer.verdict is None or not answer.fails or not is_past:
-            yield replace(answer, is_past=True) if is_past else answer
+        if answer.verdict is None or not answer.fails or answer not in past:
+            yield replace(answer, is_past=True) if answer in past else answer
             continue
         cause = answer.refusals[0].summary if answer.refused else answer.why_not_checked
         reason = f"it has ended, and nothing creates it again. For a new one: {cause}"
         yield replace(answer.withdrawn(reason), orders=None, is_past=True)
+
+
+def find_past(answers: Sequence[Answer]) -> set[Answer]:
+    """Return the answers about what has ended, and is not created again."""
+    workloads = {(answer.unit, *answer.subject.object_key) for answer in answers if answer.subject.owner}
+    return {answer for answer in answers if _is_past(answer, workloads)}
 
 
 def _is_past(answer: Answer, workloads: Container[tuple[str, ...]]) -> bool:
