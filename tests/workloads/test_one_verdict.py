@@ -257,3 +257,17 @@ def test_the_past_does_not_hide_a_finding_about_its_namespace(podlaw, tmp_path, 
     file = save(tmp_path / "all.yaml", stored(deployment(replicas=replicas)), past)
     for command in ("evaluate", "audit"):
         assert podlaw(command, "-f", file, *budget_options).status == (replicas > 4), command
+
+
+# Constraints that cannot be applied as they are written
+
+
+@pytest.mark.parametrize(
+    "spoil",
+    [lambda bounds: bounds | {"kind": "Limitrange"}, lambda bounds: {"kind": "Bundle", "items": [bounds]}],
+    ids=["a misspelt kind", "a stray item"],
+)
+@pytest.mark.parametrize(("its_namespace", "status"), [("", 1), ("blog", 0)])
+def test_a_spoilt_constraint_without_a_namespace_may_reach_any(podlaw, tmp_path, spoil, its_namespace, status):
+    file = save(tmp_path / "all.yaml", spoil(within(its_namespace, limit_range(max={"cpu": "1"}))), deployment())
+    assert [podlaw(command, "-f", file).status for command in ("evaluate", "audit")] == [status] * 2

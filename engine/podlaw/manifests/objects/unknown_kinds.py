@@ -67,7 +67,8 @@ def _guess_purpose(subject: Subject, place: Place, kinds: Kinds, written_namespa
     if holds_constraints or creates_constraints or (misspelling and misspelling.meant in LIMITING):
         is_custom_resource = "." in group_of(api_version)
         may_be_cluster_scoped = is_custom_resource and not written_namespace
-        namespace = EVERYWHERE if may_be_cluster_scoped or creates_constraints else subject.namespace
+        is_open = may_be_cluster_scoped or creates_constraints or subject.has_guessed_namespace
+        namespace = EVERYWHERE if is_open else subject.namespace
         title = f"{subject.kind or 'object'} {subject.name}"
         text = f"{title} was not applied"
         if creates_constraints and not misspelling:
@@ -94,8 +95,7 @@ def describe_stray_objects(items: Any, place: Place, kinds: Kinds, default_names
     for stray in strays:
         subject = place.make_subject(stray, default_namespace)
         if subject.kind in LIMITING:
-            missing.append(
-                MissingConstraints(subject.namespace, f"{subject.title} was not applied", place.source.label)
-            )
+            namespace = EVERYWHERE if subject.has_guessed_namespace else subject.namespace
+            missing.append(MissingConstraints(namespace, f"{subject.title} was not applied", place.source.label))
     notice = place.make_notice("list", "put its objects into the items of a List")
     return ReadResult(unchecked=[notice], missing_constraints=missing)
