@@ -2,6 +2,7 @@
 
 import json
 import re
+from decimal import Decimal
 
 import pytest
 import yaml
@@ -15,6 +16,7 @@ from podlaw.api import (
     evaluate_manifests,
     load_rules,
 )
+from tests.builders import container, limit_range, pod
 from tests.places import ROOT
 
 PAGE = (ROOT / "docs" / "library.md").read_text("utf-8")
@@ -87,6 +89,18 @@ def test_limit_ranges_in_any_form(limit_ranges):
 def test_bad_input_is_an_error_with_its_place(arguments, error):
     with pytest.raises(RequestError, match=re.escape(error)):
         evaluate(*arguments)
+
+
+@pytest.mark.parametrize("number", [float, Decimal])
+@pytest.mark.parametrize("amount", ["inf", "nan"])
+def test_an_amount_must_be_finite(number, amount):
+    def with_limit(text):
+        return pod(container(limits={"memory": number(text)}))
+
+    bounds = limit_range(max={"memory": "1Gi"})
+    assert evaluate(with_limit("1e9"), bounds).allowed
+    with pytest.raises(RequestError, match=r"limits\.memory: must be a finite number"):
+        evaluate(with_limit(amount), bounds)
 
 
 def test_a_folder_without_rules_is_an_error(tmp_path):

@@ -89,6 +89,8 @@ def _unpack_objects(value: object, argument: str, kind: str) -> Iterator[dict[st
 def _copy_as_json(value: object, path: str) -> object:
     """Return a copy that JSON can express: YAML libraries turn timestamps into dates."""
     match value:
+        case float() | Decimal() if not Decimal(value).is_finite():
+            raise invalid(path, f"must be a finite number, not {value}")
         case None | str() | int() | float() | Decimal():
             return value
         case date():
