@@ -8,7 +8,7 @@ from typing import Any, Final
 from podlaw.manifests.files.file_types import is_object
 from podlaw.manifests.units.subjects import Source
 from podlaw.repositories.inputs.files import Files, real
-from podlaw.repositories.inputs.sources import inside
+from podlaw.repositories.inputs.sources import walk
 from podlaw.repositories.renderers.charts import CHART, dependencies
 from podlaw.repositories.renderers.discovery import CHART_FOLDERS, MAX_GUESSED_BYTES, Discovery
 
@@ -21,7 +21,7 @@ _CHART_PATH: Final = re.compile(rb"""\bchart(?:Path)?["']?:[ \t]*["']?([\w./-]+)
 
 def further_values(chart: Path, elsewhere: Iterable[Path], discovery: Discovery) -> Iterator[Path]:
     """Yield the files in a chart's folder, and those ``elsewhere`` outside of charts, that may be its values."""
-    in_chart = inside(chart, {".yaml", ".yml", ".json"}, discovery.settings.excludes)
+    in_chart = walk(chart, {".yaml", ".yml", ".json"}, discovery.settings.excludes).files
     candidates = [file for file in in_chart if file.relative_to(chart).parts[0] not in _STANDARD_ENTRIES]
     candidates += [file for file in elsewhere if discovery.chart_around(file.parent) is None and _may_be_values(file)]
 
@@ -49,7 +49,7 @@ def _may_be_values(file: Path) -> bool:
 def _read_defaults(chart: Path, discovery: Discovery) -> dict[str, Any]:
     """Return all values that a chart reads, at their top level; None for one without a default."""
     files = discovery.files
-    templates = inside(chart, {".yaml", ".yml", ".tpl"}, discovery.settings.excludes)
+    templates = walk(chart, {".yaml", ".yml", ".tpl"}, discovery.settings.excludes).files
     names = {name.decode() for file in templates for name in _VALUE_REFERENCE.findall(files.data(file))}
 
     # Subcharts get the values under their names, and those under `global`.

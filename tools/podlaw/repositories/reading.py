@@ -1,7 +1,6 @@
 """Reads manifests from files, folders or a cluster, with the settings of a project."""
 
 from collections.abc import Iterable
-from functools import partial
 from pathlib import Path
 
 from podlaw.manifests.documents import Reader
@@ -23,8 +22,7 @@ def read(
     Charts and kustomizations are rendered, and the LimitRanges of the settings are added.
     """
     settings = settings or Settings()
-    reader = partial(Reader, kinds=settings.kinds, default_kind=default_kind)
-    documents = Assembly(list(names), namespace, settings, reader).documents()
+    documents = Assembly(list(names), namespace, settings, default_kind).documents()
     documents.warnings += settings.warnings
     documents.kubernetes = settings.kubernetes
     documents.may_be_empty = settings.allow_empty

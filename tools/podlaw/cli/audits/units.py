@@ -26,7 +26,7 @@ from podlaw.manifests.units.state import is_surrounding
 from podlaw.manifests.units.subjects import LIMITING
 from podlaw.repositories.deployers.gitops import is_deployer
 from podlaw.repositories.inputs.settings import Settings
-from podlaw.repositories.inputs.sources import SUFFIXES, file_source, inside
+from podlaw.repositories.inputs.sources import SUFFIXES, file_source, walk
 from podlaw.repositories.reading import read
 from podlaw.repositories.renderers.discovery import MARKERS
 from podlaw.workloads.unit_versions import starts_of_units, version_to_render
@@ -90,8 +90,8 @@ def _find_manifests(named: Sequence[Path]) -> _Manifests:
     is_beside_export = False
     for path in named:
         if path.is_dir():
-            listing = inside(path, {*SUFFIXES, *MARKERS})
-            is_beside_export |= bool(inside(path, _EXPORTS))
+            listing = walk(path, {*SUFFIXES, *MARKERS}).files
+            is_beside_export |= bool(walk(path, _EXPORTS).files)
         else:
             listing = [path] if path.suffix.lower() in SUFFIXES else []
             is_beside_export |= not listing

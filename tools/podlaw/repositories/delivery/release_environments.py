@@ -18,7 +18,6 @@ If the release has no other, the user settles that doubt by listing it in the un
 
 from collections.abc import Iterable, Sequence
 from itertools import combinations
-from typing import NamedTuple
 
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE, may_be_same
 from podlaw.manifests.reach.folder_names import (
@@ -31,19 +30,7 @@ from podlaw.manifests.reach.folder_names import (
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
 from podlaw.repositories.deployers.gitops import Content
-
-
-class Located(NamedTuple):
-    """A constraint, the unit that defines it, and its plain file, chart or overlay."""
-
-    constraint: Subject
-    owner: Documents
-    path: str
-
-    @property
-    def all_paths(self) -> tuple[str, ...]:
-        """A LimitRange in ``limits/base`` is for development if ``limits/dev``, or a unit ``dev``, has rendered it."""
-        return self.path, self.constraint.file, path_of(self.constraint, self.owner)
+from podlaw.repositories.dividing.shared_constraints import Definition
 
 
 def sort_constraints(
@@ -54,8 +41,8 @@ def sort_constraints(
     def is_foreign(path: str) -> bool:
         return _mix_environments([release_path, path], namespace)
 
-    def is_doubtful(item: Located) -> bool:
-        names = (name for path in item.all_paths for name in split_path(path))
+    def is_doubtful(item: Definition) -> bool:
+        names = (name for path in _list_paths(item) for name in split_path(path))
         has_foreign_folder = any(is_environment(name) and is_foreign(name) for name in names)
         is_here = item.constraint.namespace in (namespace, EVERYWHERE)
         return item.constraint.kind == LIMIT_RANGE and is_here and not has_foreign_folder
@@ -67,19 +54,24 @@ def sort_constraints(
 
     foreign: list[Subject] = []
     for item in located:
-        if any(map(is_foreign, item.all_paths)):
+        if any(map(is_foreign, _list_paths(item))):
             is_settled = lacks_limit_range and item.owner is chart_unit and is_doubtful(item)
             (applicable if is_settled else foreign).append(item.constraint)
     return applicable, foreign
 
 
-def _locate_constraints(namespace: str, contents: Iterable[Content]) -> list[Located]:
+def _locate_constraints(namespace: str, contents: Iterable[Content]) -> list[Definition]:
     return [
-        Located(subject, content.unit, content.label)
+        Definition(subject, content.unit, content.label)
         for content in contents
         for subject in content.subjects
         if subject.kind in LIMITING and _may_be_in(subject, namespace)
     ]
+
+
+def _list_paths(item: Definition) -> tuple[str, ...]:
+    """A LimitRange in ``limits/base`` is for development if ``limits/dev``, or a unit ``dev``, has rendered it."""
+    return item.path, item.constraint.file, path_of(item.constraint, item.owner)
 
 
 def _may_be_in(constraint: Subject, namespace: str) -> bool:
@@ -89,7 +81,7 @@ def _may_be_in(constraint: Subject, namespace: str) -> bool:
     return may_be_same(constraint.namespace, namespace)
 
 
-def _has_better_variant(item: Located, others: Iterable[Located], release_path: str) -> bool:
+def _has_better_variant(item: Definition, others: Iterable[Definition], release_path: str) -> bool:
     key = item.constraint.kind, item.constraint.name
     variants = (other for other in others if (other.constraint.kind, other.constraint.name) == key)
     return any(_prefers(release_path, variant.path, item.path) for variant in variants)
@@ -114,7 +106,7 @@ def leaves_choice(release_path: str, namespace: str, contents: Sequence[Content]
         if len(owners) > 1 or len(similarities) > 1:
             return True
 
-    paths = {release_path, *(path for item in here for path in item.all_paths)}
+    paths = {release_path, *(path for item in here for path in _list_paths(item))}
     if any(item.constraint.kind == QUOTA for item in here):
         for content in contents:
             paths.update(path_of(item, content.unit) for item in content.subjects if item.namespace == namespace)

@@ -17,8 +17,7 @@ these have the same name, so one cluster cannot hold both. Otherwise, their fold
 
 from collections import defaultdict
 from collections.abc import Container, Iterable, Mapping, Sequence
-from dataclasses import dataclass
-from functools import cache, cached_property
+from functools import cache
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -51,30 +50,6 @@ _LinksBySource = Mapping[Path, Sequence[Link]]
 """The targets of the deployers in each plain file or rendered folder that has any."""
 
 
-@dataclass(frozen=True)
-class _Namesakes:
-    """The Flux Kustomizations that have one name in two clusters."""
-
-    first: Sequence[Link]
-    second: Sequence[Link]
-
-    @cached_property
-    def have_different_sources(self) -> bool:
-        """Whether the clusters get them from different files or folders."""
-        return {link.source for link in self.first} != {link.source for link in self.second}
-
-    @cached_property
-    def bootstrap_two_clusters(self) -> bool:
-        """Whether each deploys its own folder. Variables could make their names differ, or their paths equal."""
-        for link in (*self.first, *self.second):
-            if VARIABLE.search(f"{link.key} {link.target.folder}") or not link.source.is_relative_to(
-                link.target.folder
-            ):
-                return False
-        first_folders = {link.target.folder for link in self.first}
-        return first_folders.isdisjoint(link.target.folder for link in self.second)
-
-
 class FluxClusters:
     """The clusters that Flux runs in. ``names`` is empty unless there are several."""
 
@@ -92,7 +67,8 @@ class FluxClusters:
 
         # Each pair of clusters is compared again for each workload.
         self._kustomizations = cache(self._find_kustomizations)
-        self._namesakes = cache(self._find_namesakes)
+        self.are_different = cache(self._are_different)
+        self.seem_different = cache(self._seem_different)
 
     def clusters_of(self, source: Path) -> list[str]:
         """Return what ``in-cluster`` means for the deployers that were read from a path."""
@@ -107,20 +83,23 @@ class FluxClusters:
         """Whether the deployers of a path are in one of :meth:`clusters_of` for more than the lack of a clue."""
         return cluster not in self.names or cluster in self._clusters_by_source.get(source, ())
 
-    def are_different(self, cluster: str, other: str) -> bool:
+    def _are_different(self, cluster: str, other: str) -> bool:
         """Whether two names certainly stand for two clusters."""
         if cluster not in self.names or other not in self.names:
             return are_different(cluster, other)
-        return any(namesakes.bootstrap_two_clusters for namesakes in self._namesakes(cluster, other))
+        return any(_bootstrap_two_clusters(first, second) for first, second in self._pair_namesakes(cluster, other))
 
-    def seem_different(self, cluster: str, other: str) -> bool:
+    def _seem_different(self, cluster: str, other: str) -> bool:
         """Whether they are different, or each define their own Flux Kustomization of one name, whatever its path."""
-        have_namesakes = any(namesakes.have_different_sources for namesakes in self._namesakes(cluster, other))
-        return have_namesakes or self.are_different(cluster, other)
+        for first, second in self._pair_namesakes(cluster, other):
+            if {link.source for link in first} != {link.source for link in second}:
+                return True
+        return self.are_different(cluster, other)
 
-    def _find_namesakes(self, cluster: str, other: str) -> list[_Namesakes]:
+    def _pair_namesakes(self, cluster: str, other: str) -> list[tuple[list[Link], list[Link]]]:
+        """Return the Flux Kustomizations that have one name in two clusters, as each cluster has them."""
         first, second = self._kustomizations(cluster), self._kustomizations(other)
-        return [_Namesakes(first[key], second[key]) for key in first.keys() & second.keys()]
+        return [(first[key], second[key]) for key in first.keys() & second.keys()]
 
     def _find_kustomizations(self, cluster: str) -> dict[ObjectKey, list[Link]]:
         """Return the Flux Kustomizations of a cluster by name; nothing if it may not get all its targets."""
@@ -136,6 +115,15 @@ class FluxClusters:
             if link.target.is_flux:
                 kustomizations[link.key].append(link)
         return dict(kustomizations)
+
+
+def _bootstrap_two_clusters(first: Sequence[Link], second: Sequence[Link]) -> bool:
+    """Whether namesakes each deploy their own folder. Variables could make their names differ, or their paths equal."""
+    for link in (*first, *second):
+        folder = link.target.folder
+        if VARIABLE.search(f"{link.key} {folder}") or not link.source.is_relative_to(folder):
+            return False
+    return {link.target.folder for link in first}.isdisjoint(link.target.folder for link in second)
 
 
 # Following deployers

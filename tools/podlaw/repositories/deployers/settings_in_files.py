@@ -9,7 +9,7 @@ from typing import Final
 from podlaw.repositories.deployers.gitops import DeployedFolder
 from podlaw.repositories.inputs.files import Files, real
 from podlaw.repositories.inputs.settings import NAME, UnitSettings
-from podlaw.repositories.inputs.sources import SUFFIXES, inside
+from podlaw.repositories.inputs.sources import SUFFIXES, walk
 
 _NO_PLAIN_PATH: Final = re.compile(r"[$*?\[{]|://")
 """A variable, a pattern or a URL."""
@@ -41,7 +41,7 @@ def needs_other_namespace(checked: UnitSettings, target: DeployedFolder) -> bool
     """Whether a chart was rendered for another namespace than it is deployed to, and may decide something by it."""
     if target.namespace in ("", checked.namespace or "default"):
         return False
-    templates = map(Files.data, inside(target.folder, {*SUFFIXES, ".tpl"}))
+    templates = map(Files.data, walk(target.folder, {*SUFFIXES, ".tpl"}).files)
     return any(b".Release.Namespace" in _PRINTED_NAMESPACE.sub(b"", text) for text in templates)
 
 

@@ -15,7 +15,7 @@ from podlaw.manifests.units.subjects import CLAIM, LIMITING, POD, Source, Subjec
 from podlaw.repositories.deployers.gitops import DEPLOYER_GROUPS, DEPLOYER_KINDS, installs_from_git, is_deployer
 from podlaw.repositories.dividing.units import UnitReader
 from podlaw.repositories.inputs.files import Files, documents_in
-from podlaw.repositories.inputs.sources import SUFFIXES, inside
+from podlaw.repositories.inputs.sources import SUFFIXES, walk
 from podlaw.repositories.renderers.kustomizations import Kustomization
 
 _AMOUNTS: Final = re.compile(r"\b(resources|replicas)\b")
@@ -63,7 +63,7 @@ def scan_template(file: Path, data: bytes) -> Iterator[Unread]:
 
 def scan_chart(chart: Path, namespace: str, reader: UnitReader) -> Iterator[Unread]:
     """Yield what the templates of a chart and of its subcharts seem to hold. ``namespace`` is that of its release."""
-    for file in inside(chart, {*SUFFIXES, ".tpl"}, reader.settings.excludes):
+    for file in walk(chart, {*SUFFIXES, ".tpl"}, reader.settings.excludes).files:
         if "templates" in file.relative_to(chart).parts:
             yield from scan_template(file, with_release_namespace(Files.data(file), namespace))
 

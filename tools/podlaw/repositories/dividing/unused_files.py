@@ -29,7 +29,7 @@ def note_unused_files(units: Units, reader: UnitReader) -> list[Documents]:
 
 def note_unlisted(layouts: Sequence[InputLayout], reader: UnitReader, plain_unit: Documents) -> list[Documents]:
     """Note and return the files that no kustomization uses: they may be patches, or may be applied by hand."""
-    configured = set(map(real, reader.settings.around))
+    configured = set(map(real, reader.settings.limit_ranges + reader.settings.namespaces))
     contents = []
     for source in chain.from_iterable(layout.unlisted for layout in layouts):
         content = reader.read_alone(source)

@@ -176,8 +176,7 @@ class ChartMap(SourceMap):
             if depth:
                 expression = _expression_at(section, line)
 
-        setting = ChartValues(self._files, template.layers).setting(expression, decode_object(text), field, depth)
-        return FieldInFile(setting.file, (0, *setting.path)) if setting else None
+        return ChartValues(self._files, template.layers).setting(expression, decode_object(text), field, depth)
 
     def _section_of(self, template: _Template, text: bytes) -> Section | None:
         if template.file.name == CHART:

@@ -22,14 +22,6 @@ class ValuesFile(NamedTuple):
     prefix: Steps = ()
 
 
-class Setting(NamedTuple):
-    """A value, with its file and its path there."""
-
-    file: Path
-    path: Steps
-    value: Any
-
-
 class ChartValues:
     """The values of a chart or subchart. Of its values files, the ``layers``, the first one wins."""
 
@@ -37,7 +29,7 @@ class ChartValues:
         self._files = files
         self._layers = {layer: at(files.mapping(layer.file), layer.prefix) for layer in layers}
 
-    def setting(self, template: str | None, rendered: Any, path: Steps, depth: int) -> Setting | None:
+    def setting(self, template: str | None, rendered: Any, path: Steps, depth: int) -> FieldInFile | None:
         """Return the value that sets the field at ``path`` in a rendered object; None unless exactly one can.
 
         ``template`` is the expression that creates what is at the first ``depth`` steps of the path, such as ``{{
@@ -62,17 +54,18 @@ class ChartValues:
         files = dict.fromkeys(layer.file for layer in self._layers)
         return find_lookalikes({FieldInFile(file, (0,)): self._files.mapping(file) for file in files}, amount, path)
 
-    def _find_equal(self, paths: set[Steps], rendered_value: Any) -> list[Setting]:
+    def _find_equal(self, paths: set[Steps], rendered_value: Any) -> list[FieldInFile]:
         """Return the values at these paths that equal a rendered one, which the template may have quoted."""
-        settings = filter(None, map(self._look_up, paths))
-        return [setting for setting in settings if rendered_value in (setting.value, str(setting.value))]
-
-    def _look_up(self, path: Steps) -> Setting | None:
-        for layer, values in self._layers.items():
-            value = at(values, path)
-            if value is not None:
-                return Setting(layer.file, (*layer.prefix, *path), value)
-        return None
+        places = []
+        for path in paths:
+            for layer, values in self._layers.items():
+                value = at(values, path)
+                if value is None:
+                    continue
+                if rendered_value in (value, str(value)):
+                    places.append(FieldInFile(layer.file, (0, *layer.prefix, *path)))
+                break  # it hides the values of later layers
+        return places
 
 
 def find_lookalikes(values_by_place: Mapping[FieldInFile, Any], amount: str, path: Steps) -> list[FieldInFile]:

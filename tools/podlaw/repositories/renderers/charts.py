@@ -1,10 +1,9 @@
 """Renders charts with Helm."""
 
 import json
-import os
 import re
 import shutil
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any, Final
 
@@ -85,14 +84,8 @@ def require_inside(paths: Sequence[Path], roots: Sequence[Path]) -> None:
                 "reads files outside of the repository, which without Git is the current folder: "
                 "run podlaw in a folder above them, or pipe its output to `-f -`"
             )
-        targets = {real(entry) for entry in _paths_below(path) if entry.is_symlink()}
+        targets = {real(entry) for entry in path.rglob("*") if entry.is_symlink()}
         waiting.extend(targets.difference(waiting))
-
-
-def _paths_below(folder: Path) -> Iterator[Path]:
-    for parent, folders, names in os.walk(folder):
-        for name in (*folders, *names):
-            yield Path(parent, name)
 
 
 def render_chart(chart: Path, settings: UnitSettings, cluster: Capabilities, files: Files, runner: Runner) -> bytes:
@@ -143,7 +136,7 @@ def require_served(output: bytes, charts: Sequence[Path], cluster: Capabilities)
         if not re.search(rf"\napiVersion: *.?{version}\b".encode(), output):
             continue
         api_check = re.compile(rf'APIVersions\.Has +"{version}"'.encode())
-        if any(api_check.search(Files.data(file)) for chart in charts for file in _paths_below(chart)):
+        if any(api_check.search(Files.data(file)) for chart in charts for file in chart.rglob("*")):
             raise RenderError(
                 f"it asks for {version}, which `helm template` offers although no cluster does: "
                 "pipe `helm template --validate` to `-f -`"
@@ -152,7 +145,7 @@ def require_served(output: bytes, charts: Sequence[Path], cluster: Capabilities)
 
 def may_fetch_schema(chart: Path) -> bool:
     """Whether Helm may download something to validate the values of a chart."""
-    return any(map(_may_refer_to_schema, _paths_below(chart)))
+    return any(map(_may_refer_to_schema, chart.rglob("*")))
 
 
 def _may_refer_to_schema(file: Path) -> bool:

@@ -33,8 +33,9 @@ from podlaw.manifests.reach.folder_names import (
 )
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import is_from_chart
+from podlaw.repositories.dividing.shared_constraints import Definition
 from podlaw.repositories.sharing.tenants import Tenant, example_of
-from podlaw.repositories.sharing.unit_index import ConstraintDefinition, UnitIndex, Variant
+from podlaw.repositories.sharing.unit_index import UnitIndex
 
 _DEFAULT_NAMESPACE: Final = "default"
 """Units that name no namespace are all in this one, and may have nothing to do with each other."""
@@ -53,7 +54,7 @@ class Relation(Enum):
     """The constraint does not concern the unit."""
 
 
-def judge_relation(unit: Documents, definition: ConstraintDefinition, index: UnitIndex) -> Relation:
+def judge_relation(unit: Documents, definition: Definition, index: UnitIndex) -> Relation:
     """Return whether a constraint of another unit, or of an unused file, is in the cluster of a unit."""
     owner = definition.owner
     is_for_other_environment = definition.constraint.file in unit.foreign_paths or owner.name in unit.foreign_paths
@@ -80,10 +81,10 @@ def _is_sharing_barred(unit: Documents, owner: Documents, index: UnitIndex) -> b
 class _Clues:
     """What names and contents say about one unit and one constraint. The table above has an example of each clue."""
 
-    def __init__(self, unit: Documents, definition: ConstraintDefinition, index: UnitIndex) -> None:
+    def __init__(self, unit: Documents, definition: Definition, index: UnitIndex) -> None:
         self._unit = unit
         self._owner = definition.owner
-        self._has_named_owner = definition.has_named_owner
+        self._has_named_owner = index.is_named(definition.owner)
         self._constraint = definition.constraint
         self._constraint_path = definition.path
         self._namespace = definition.constraint.namespace
@@ -170,27 +171,28 @@ class _Clues:
         name = self._unit.name
         variants = self._variants(self._owner)
         to_owner = closeness(name, self._owner.name)
-        return any(variant.name == name or closeness(name, variant.name) > to_owner for variant in variants)
+        return any(variant == name or closeness(name, variant) > to_owner for variant in variants)
 
     def _has_better_unit(self) -> bool:
         """Whether the path of the constraint fits a variant of the unit better."""
         path = self._constraint_path
         to_unit = closeness(self._unit.name, path)
-        return any(closeness(variant.name, path) > to_unit for variant in self._variants(self._unit))
+        return any(closeness(variant, path) > to_unit for variant in self._variants(self._unit))
 
     def _is_optional(self) -> bool:
         """Whether the owner has a variant without such a constraint, whose name fits the unit just as well."""
         if not self._has_named_owner:
             return False
         to_owner = closeness(self._unit.name, self._owner.name)
-        unconstrained = (variant.name for variant in self._variants(self._owner) if not variant.has_constraints)
+        owners = self._index.names_by_owner(self._namespace, self._constraint.kind).keys()
+        unconstrained = self._variants(self._owner) - owners
         return any(closeness(self._unit.name, name) == to_owner for name in unconstrained)
 
     def _tenant(self, unit: Documents) -> Tenant:
         """Return what a unit has in this namespace: its workloads, their files, and its quotas."""
         return self._index.tenant(unit.name, self._namespace)
 
-    def _variants(self, unit: Documents) -> list[Variant]:
+    def _variants(self, unit: Documents) -> set[str]:
         return self._index.variants(unit.name, self._namespace, self._constraint.kind)
 
 

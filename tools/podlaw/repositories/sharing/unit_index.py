@@ -3,36 +3,13 @@
 from collections import Counter, defaultdict
 from collections.abc import Container, Hashable, Sequence
 from functools import cache
-from typing import NamedTuple
 
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMITING, ObjectKey, Subject, describe_constraint
-from podlaw.repositories.inputs.settings import UnitSettings
+from podlaw.repositories.dividing.planning import Planner
+from podlaw.repositories.dividing.shared_constraints import Definition, shared_by_namespace
+from podlaw.repositories.dividing.units import Units
 from podlaw.repositories.sharing.tenants import Tenant, tenant_of
-
-
-class ConstraintDefinition(NamedTuple):
-    """A LimitRange or quota, and its *owner*: the unit or unused file that defines it."""
-
-    constraint: Subject
-    owner: Documents
-    has_named_owner: bool
-    """False in the unit ``plain files``, and in an unused file."""
-
-    @property
-    def path(self) -> str:
-        """The path that may say what the constraint is for."""
-        return self.owner.name if self.has_named_owner else self.constraint.file
-
-
-class Variant(NamedTuple):
-    """A unit with the same workload or constraint as another, such as ``web/eu`` for ``web/us``.
-
-    A cluster can only have one of them.
-    """
-
-    name: str
-    has_constraints: bool
 
 
 class UnitIndex:
@@ -41,41 +18,39 @@ class UnitIndex:
     The constraints at the ``common_places`` apply to all, and have no owner.
     """
 
-    def __init__(
-        self,
-        units: Sequence[Documents],
-        plain_unit: Documents,
-        undeployed: Sequence[Documents],
-        declared: Sequence[UnitSettings],
-        common_places: Container[str],
-    ) -> None:
-        self.plain_unit = plain_unit
-        self.units = {unit.name: unit for unit in units}
-        self.all_clusters = {cluster for unit in units for cluster in unit.clusters}
+    def __init__(self, units: Units, unused: list[Documents], planner: Planner, common_places: Container[str]) -> None:
+        self.plain_unit = units.plain_unit
+        self.units = {unit.name: unit for unit in units.all}
+        self.all_clusters = {cluster for unit in units.all for cluster in unit.clusters}
         self.common_places = common_places
-        self.declared_names = {entry.name for entry in declared}
-        self.fully_declared_names = {entry.name for entry in declared if entry.is_complete}
+        self.declared_names = planner.declared_names
+        self.fully_declared_names = {entry.name for entry in planner.declared_layouts if entry.is_complete}
         """The units for which ``podlaw.yaml`` lists all that goes with them."""
 
         self.units_by_namespace: dict[str, dict[str, Documents]] = defaultdict(dict)
         """For each namespace, the units with workloads in it, by name."""
-        for unit in units:
+        for unit in units.all:
             for namespace in unit.used_namespaces:
                 self.units_by_namespace[namespace][unit.name] = unit
 
-        self.definitions: dict[str, list[ConstraintDefinition]] = defaultdict(list)
+        self.definitions: dict[str, list[Definition]] = defaultdict(list)
         self._clusters_by_constraint: dict[Hashable, set[str]] = defaultdict(set)
-        for owner in (*units, *undeployed):
-            has_named_owner = owner is not plain_unit and owner.name in self.units
+        for owner in (*units.all, *unused):
             for subject in owner.subjects:
                 if subject.kind in LIMITING and subject.place not in common_places:
-                    definition = ConstraintDefinition(subject, owner, has_named_owner)
-                    self.definitions[subject.namespace].append(definition)
+                    path = owner.name if self.is_named(owner) else subject.file
+                    self.definitions[subject.namespace].append(Definition(subject, owner, path))
                     self._clusters_by_constraint[subject.namespace, describe_constraint(subject)] |= owner.clusters
 
-        self._unambiguous_clusters = _find_unambiguous_clusters(units)
+        self._unambiguous_clusters = _find_unambiguous_clusters(units.all)
         self.tenant = cache(self._make_tenant)
         self.variants = cache(self._find_variants)
+        self.names_by_owner = cache(self._group_names)
+        self.stored = cache(self._find_stored)
+
+    def is_named(self, owner: Documents) -> bool:
+        """Whether the name of an owner says something, unlike that of ``plain files`` or of an unused file."""
+        return owner is not self.plain_unit and owner.name in self.units
 
     def share_cluster(self, unit: Documents, owner: Documents) -> bool:
         """Whether Argo CD or Flux certainly deploys both to one cluster."""
@@ -99,22 +74,31 @@ class UnitIndex:
     def _make_tenant(self, name: str, namespace: str) -> Tenant:
         return tenant_of(self.units[name], namespace, name in self.declared_names)
 
-    def _find_variants(self, name: str, namespace: str, kind: str) -> list[Variant]:
-        """Return the variants of a unit in a namespace. Only the constraints of one kind count."""
+    def _find_variants(self, name: str, namespace: str, kind: str) -> set[str]:
+        """Return the units with the same workload as a unit, or the same constraint of a kind, in a namespace."""
         tenant = self.tenant(name, namespace)
         with_same_workload = {
             other for other in self.units_by_namespace[namespace] if tenant.is_variant_of(self.tenant(other, namespace))
         }
-
-        names_by_owner = defaultdict(set)
-        for definition in self.definitions[namespace]:
-            if definition.constraint.kind == kind:
-                names_by_owner[definition.owner.name].add(definition.constraint.name)
+        names_by_owner = self.names_by_owner(namespace, kind)
         own_names = names_by_owner.get(name, set())
         with_same_constraint = {other for other, names in names_by_owner.items() if names & own_names}
+        return (with_same_workload | with_same_constraint) - {name}
 
-        variants = (with_same_workload | with_same_constraint) - {name}
-        return [Variant(variant, has_constraints=variant in names_by_owner) for variant in variants]
+    def _group_names(self, namespace: str, kind: str) -> dict[str, set[str]]:
+        """Return the names of the constraints of a kind in a namespace, by the name of their owner."""
+        names: dict[str, set[str]] = {}
+        for constraint, owner, _ in self.definitions[namespace]:
+            if constraint.kind == kind:
+                names.setdefault(owner.name, set()).add(constraint.name)
+        return names
+
+    def _find_stored(self, owner: str, foreign: frozenset[str]) -> dict[str, list[Subject]]:
+        """Return an owner's constraints by namespace, as a cluster would store them.
+
+        Those in the ``foreign`` files are for another environment, and do not replace others of the same name.
+        """
+        return shared_by_namespace(self.units[owner].state.objects, foreign)
 
 
 def _find_unambiguous_clusters(units: Sequence[Documents]) -> dict[str, frozenset[str]]:
