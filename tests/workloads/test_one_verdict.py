@@ -271,3 +271,18 @@ def test_the_past_does_not_hide_a_finding_about_its_namespace(podlaw, tmp_path, 
 def test_a_spoilt_constraint_without_a_namespace_may_reach_any(podlaw, tmp_path, spoil, its_namespace, status):
     file = save(tmp_path / "all.yaml", spoil(within(its_namespace, limit_range(max={"cpu": "1"}))), deployment())
     assert [podlaw(command, "-f", file).status for command in ("evaluate", "audit")] == [status] * 2
+
+
+@pytest.mark.parametrize("count", [5, 4])
+def test_a_rule_about_a_namespace_sees_its_running_pods(podlaw, tmp_path, budget_options, count):
+    pods = [replica(f"web-{number}", {"phase": "Running"}, nodeName="n1") for number in range(count)]
+    file = save(tmp_path / "all.jsonl", *pods)
+    for command in ("evaluate", "audit"):
+        assert podlaw(command, "-f", file, *budget_options).status == (count > 4), command
+
+
+def test_the_running_pods_of_a_workload_do_not_count_beside_it(podlaw, tmp_path, budget_options):
+    pods = [replica(f"web-{number}", {"phase": "Running"}, nodeName="n1") for number in range(3)]
+    file = save(tmp_path / "all.jsonl", stored(deployment(replicas=3)) | {"status": {"replicas": 3}}, *pods)
+    for command in ("evaluate", "audit"):
+        assert podlaw(command, "-f", file, *budget_options).status == 0, command

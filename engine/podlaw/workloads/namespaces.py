@@ -9,10 +9,11 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from copy import deepcopy
 from itertools import chain
 
-from podlaw.manifests.objects.stored_pods import is_stored
+from podlaw.manifests.objects.names import workload_title
+from podlaw.manifests.objects.stored_pods import is_existing_pod, is_stored
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import EVERYWHERE
-from podlaw.manifests.units.subjects import CLAIM, QUOTA, Subject
+from podlaw.manifests.units.subjects import CLAIM, KINDS, QUOTA, Subject
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion, read_conclusion
 from podlaw.workloads.namespace_findings import add_lacking_quota
 from podlaw.workloads.namespace_members import Member, MemberIndex
@@ -90,7 +91,9 @@ class Namespaces:
     def _select_members(self, namespace: str) -> list[Member]:
         """Return the members that can matter to the rules."""
         members = [member for member in self._members.by_namespace[namespace] if not member.is_undecodable]
-        if self.unit.state.constraints_in(namespace, QUOTA) or self._has_house_rules:
+        if self._has_house_rules:
+            return _without_replicas(members)
+        if self.unit.state.constraints_in(namespace, QUOTA):
             return members
         targets = {member.autoscaler_target for member in members}
         return [
@@ -122,6 +125,20 @@ class Namespaces:
                 report_finding(finding, member, self.unit.ignored)
         check_resizes(question, verdict)
         return needs
+
+
+def _without_replicas(members: list[Member]) -> list[Member]:
+    """Leave out the existing Pods of the workloads among some members, so that a rule's total has them only once."""
+
+    def workload_of(member: Member) -> str:
+        return workload_title(member.subject.value, member.subject.kind, member.subject.namespace)
+
+    workloads = {workload_of(member) for member in members if member.templates and member.subject.kind not in KINDS}
+
+    def is_replica(member: Member) -> bool:
+        return is_existing_pod(member.subject.value, member.subject.kind) and workload_of(member) in workloads
+
+    return [member for member in members if not is_replica(member)]
 
 
 def _note_sidecars(members: Iterable[Member]) -> None:

@@ -47,14 +47,14 @@ class SortedObjects:
         self.errors: Tally = Counter()
         self._unit_files = unit_files
 
-    def sort(self, parts: Sequence[Part], troubled: Collection[TroubledWorkload]) -> None:
+    def sort(self, parts: Sequence[Part], troubled: Collection[TroubledWorkload], *, with_all_pods: bool) -> None:
         """Write the objects of each namespace in the order of the input, and the Pods of some workloads apart."""
         needs = _PodNeeds()
-        for key, entry in _read_entries(parts, lambda text: not _looks_like_owned_pod(text)):
-            if not entry.is_running_pod:
+        for key, entry in _read_entries(parts, lambda text: with_all_pods or not _looks_like_owned_pod(text)):
+            if with_all_pods or not entry.is_running_pod:
                 self._add_for_evaluation(key, entry)
                 needs.note(key, entry)
-        if needs.namespaces or troubled:
+        if not with_all_pods and (needs.namespaces or troubled):
             self._add_running_pods(parts, needs.namespaces, troubled)
         self.files.flush()
 

@@ -13,6 +13,7 @@ from podlaw.manifests.objects.kinds import kinds_of
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import ClusterState
 from podlaw.manifests.units.subjects import LIMIT_RANGE, Subject
+from podlaw.messages.requests.namespace_inputs import has_namespace_rules
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
 from podlaw.workloads.changes import Change
@@ -35,6 +36,7 @@ class Sides:
         self._policies = {side.rules: Policy.load(side.rules) for side in question.sides}
         self.last_policy = self.policy(question.sides[-1])
         self.kinds = kinds_of(self.last_policy)
+        self.has_namespace_rules = any(map(has_namespace_rules, self._policies.values()))
 
     def policy(self, side: Side) -> Policy:
         """Return the rules of a side."""
