@@ -277,6 +277,13 @@ def test_the_printed_line_accepts_no_later_gap(repository, name):
     assert repository({"podlaw.yaml": line.replace("ignore: [", f"ignore: [{entry}")}).status == 0
 
 
+def test_an_audit_prints_the_line_once_and_whole(repository):
+    files = WEB | {f"limits/team {number}.yaml": template(limits()) for number in range(6)}
+    (line,) = (line for line in repository(files, command="audit").out.splitlines() if "unit/gap" in line)
+    assert repository({"podlaw.yaml": line}, command="audit").status == 0
+    assert repository({}).status == 0
+
+
 def test_the_printed_line_works_from_any_folder(repository, monkeypatch):
     files = WEB | {"web/a [1].yaml": template(limits()), "web/more.yaml": template(web(name="more"))}
     (line,) = {line for line in repository(files).out.splitlines() if line.startswith("    ")}

@@ -326,8 +326,24 @@ def test_a_chart_that_decides_by_a_namespace_that_it_has_not_got_is_a_gap(reposi
     assert "admitted" not in words(ran)
     assert ran.status == 1
 
-    only_printing = deployment("1Gi", namespace="{{ .Release.Namespace | quote }}")
-    assert repository({"chart/templates/web.yaml": only_printing}).status == 0
+    for printing in ("{{ .Release.Namespace | quote }}", "{{ .Values.namespace | default .Release.Namespace }}"):
+        assert repository({"chart/templates/web.yaml": deployment("1Gi", namespace=printing)}).status == 0
+
+
+@pytest.mark.parametrize(("namespace", "outcome"), [("", "not checked"), ("blog", "rejected")])
+def test_a_release_may_get_the_defaults_that_its_quota_requires(repository, namespace, outcome):
+    files = {"web.yaml": release(targetNamespace="shop"), "limits.yaml": limit_range(namespace=namespace)}
+    files["chart/templates/web.yaml"] = deployment().replace("memory: 3Gi", "cpu: 1")
+    ran = repository(CHECKOUT | files | {"quota.yaml": quota(namespace="shop")})
+    assert f"✗ chart 1 {outcome}" in words(ran)
+
+
+@pytest.mark.parametrize(("namespace", "status"), [("shop", 1), ("team", 0)])
+def test_a_release_does_not_hide_an_application_of_its_chart(repository, namespace, status):
+    application = json.dumps(argo(namespace, path="chart", targetRevision="v1"))
+    files = {"web.yaml": release(targetNamespace="blog"), "app.yaml": application, "limits.yaml": TIGHT}
+    ran = repository(CHECKOUT | files)
+    assert ran.status == status, ran.out
 
 
 def test_a_release_with_an_unknown_source_is_advised_to_add_it(repository):

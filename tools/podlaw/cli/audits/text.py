@@ -12,7 +12,9 @@ from podlaw.audit.rows import FindingRow, ObjectTitle, ReportedText, Row, RowKin
 from podlaw.audit.summary import Findings, fields_of, findings, is_complete, number, pod_count, reserved
 from podlaw.cli.nodes.text import size
 from podlaw.cli.output.style import Style
+from podlaw.cli.output.text import printable
 from podlaw.manifests.objects.names import counted
+from podlaw.manifests.problems.notices import TextWithSetting
 from podlaw.manifests.problems.skipped import describe_skipped
 
 _MAX_REJECTIONS: Final = 10
@@ -116,12 +118,19 @@ def _remark_lines(tally: Tally, style: Style) -> Iterator[str]:
             remarks = [fields for fields in remarks if fields not in already_shown]
         if remarks:
             count = sum(tally[kind, *fields] for fields in remarks)
-            failures = [fields for fields in remarks if (RowKind.FAILURE, *fields) in tally]
+            failures = [fields for fields in fields_of(tally, RowKind.FAILURE) if (kind, *fields) in tally]
             title = f"{counted(count, heading.noun)}{heading.suffix}: -o jsonl lists all"
             yield style.heading(_CROSS if failures else heading.sign, title)
             examples = _choose_examples(remarks) if kind == RowKind.WARNING else remarks[:1]
+            settings = dict.fromkeys(text.setting for _, text in failures if isinstance(text, TextWithSetting))
             for example in failures[:_MAX_LISTED] or examples:
-                yield from _under_heading(": ".join(field for field in example if field), style)
+                text = ": ".join(field for field in example if field)
+                for advice, line in settings:
+                    text = text.removesuffix(f" {advice} {line}")
+                yield from _under_heading(text, style)
+            for advice, line in settings:
+                yield from _under_heading(advice, style)
+                yield printable(f"    {line}")  # it is not wrapped, so that it can be copied
 
 
 def _choose_examples(warnings: Sequence[Row]) -> list[Row]:

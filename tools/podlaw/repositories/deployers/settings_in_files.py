@@ -14,7 +14,7 @@ from podlaw.repositories.inputs.sources import SUFFIXES, walk
 _NO_PLAIN_PATH: Final = re.compile(r"[$*?\[{]|://")
 """A variable, a pattern or a URL."""
 _PRINTED_NAMESPACE: Final = re.compile(
-    rb"\{\{-?\s*(default\s+)?\$?\.Release\.Namespace(\s+\$?\.Values\S+)?"
+    rb"\{\{-?\s*(\$?\.Values[\w.]+\s*\|\s*)?(default\s+)?\$?\.Release\.Namespace(\s+\$?\.Values\S+)?"
     rb"(\s*\|\s*(quote|trunc|trimSuffix)[^|{}]*)*\s*-?\}\}"
 )
 """An action of a template that only prints the namespace, such as ``{{ .Release.Namespace | quote }}``."""
