@@ -61,6 +61,7 @@ def test_a_file_past_a_limit(text, message):
         pytest.param(json.dumps({"a": json.dumps([{"b": 1}] * 200)}), id="double quotes"),
         pytest.param("a: '" + "- b: [1, 2]\n  " * 200 + "'", id="single quotes"),
         pytest.param("a: " + "1," * 200, id="plain text with commas"),
+        pytest.param("a:   " + "1," * 200, id="aligned plain text"),
         pytest.param("- --a - b[1],{2}\n" * 99, id="plain items"),
         pytest.param("a: " + "word " * 15 + "\n  b, c - d" * 200, id="plain text on several lines"),
         pytest.param('a: 5" disk\nb: "' + "1, " * 200 + '"', id="quote in plain text"),
@@ -95,6 +96,13 @@ def test_a_file_that_is_nested_too_deeply(text):
         list(decode_all(f"a: 1\n---\n{text}{PADDING}".encode(), documents.FILE))
 
 
+@pytest.mark.usefixtures("nothing_is_parsed")
+def test_json_that_is_nested_too_deeply_between_texts():
+    text = '{"a": "b", "c": ' * 101 + "1" + "}" * 101
+    with pytest.raises(ManifestError, match="is nested deeper than 100 levels"):
+        list(decode_all((text + PADDING).encode(), documents.FILE))
+
+
 @pytest.mark.long
 @pytest.mark.parametrize(
     "text",
@@ -103,6 +111,10 @@ def test_a_file_that_is_nested_too_deeply(text):
         pytest.param("a: '" + "[" * 200 + "'", id="brackets in quotes"),
         pytest.param("a: |\n" + "".join(f"{' ' * level}a:\n" for level in range(1, 200)), id="keys in a text"),
         pytest.param("[" + "[]," * 200 + "]", id="lists side by side"),
+        pytest.param("- {a: b}\n" * 200 + "- |\n" + "  echo '\\033[0m'\n" * 200, id="flow mappings and colors"),
+        pytest.param("- {a: b}\n" * 200 + "- '" + "[" * 200 + "'", id="flow mappings and brackets in quotes"),
+        pytest.param("a:\n  " + "\\e[0m" * 200, id="colors below their key"),
+        pytest.param("a:\n  b " + "- " * 200, id="dashes below their key"),
     ],
 )
 def test_a_file_that_is_not_nested_too_deeply(text):

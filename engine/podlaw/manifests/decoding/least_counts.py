@@ -27,7 +27,7 @@ _YAML_TEXT: Final = (
     | [|>] [-+]?+ (\d)? [-+]?+ (?: [ ]++ \# [^\n]*+ )? \s*? \n ((?(1) [ ] | [ ]++ )) [^\n]*+
       (?> (?: \n\2 [^\n]*+ | \n[ \r]*+(?=\n) ){1,1000} )*
     # A text without quotes, up to the next colon of a key, item or comment.
-    | (?<=[:-][ ]) (?! [\s"'\[{\#|>&!*] | -\s ) [^:\#\n]*+
+    | (?<=[:-][ ]) [ ]*+ (?! [\s"'\[{\#|>&!*] | -\s ) [^:\#\n]*+
       (?> (?: (?: :(?!\s) | \#(?<!\s\#) | \n(?![ ]*+[-"']) ) [^:\#\n]*+ ){1,1000} )*
     """
 )
@@ -38,11 +38,14 @@ _NO_ITEM: Final = re.compile(r"[\[,](?:\s*+[\]}]|[^,\[\]{}:]*+:)")
 """A bracket or comma that the end of a collection follows, or a key."""
 
 _NESTINGS: Final = (
-    r"[\[{](?:[^\[\]{}]*+[\[{]){%d}",
-    r"- (?: *+- ){%d}",
+    r"[\[{](?:(?:[^\[\]{}x]++|(?<![:-] )x)*+(?<=[\s\[{,:])[\[{]){%d}",
+    r"\n *+- (?: *+- ){%d}",
     r"\n(?:( *+)[^\n]*+(?<=[:-])\n(?=\1 )){%d}[^\n]*[:-]\s",
 )
-"""A level with so many more in it: opening brackets, dashes in one line, and lines that are indented ever more."""
+"""A level with so many more in it: opening brackets, dashes in one line, and lines that are indented ever more.
+
+No YAML text (``x``) may be the value between two brackets: if it has no quotes, it can hide a closing one.
+"""
 
 _OBJECT: Final = re.compile(rb"""\n(?:--- +)?(?:["']?|\{.{0,100}?\b)apiVersion["']? ?:\s*["']?\w""", re.DOTALL)
 _LIST_KIND: Final = re.compile(rb'kind"? ?: ?"?\w*List\b')
@@ -63,7 +66,8 @@ def find_excess(text: str, limits: Limits) -> FileError | None:
         return TooLarge(f"holds more than {limits.documents} documents: split it into several files")
 
     is_json = documents == 1 and _JSON_START.match(text)
-    structure = re.sub(JSON_STRING if is_json else _YAML_TEXT, "x", text, flags=re.VERBOSE | re.DOTALL)
+    pattern, placeholder = (JSON_STRING, "0") if is_json else (_YAML_TEXT, "x")
+    structure = re.sub(pattern, placeholder, text, flags=re.VERBOSE | re.DOTALL)
     nested = max(_count_entries(structure), 0 if is_json else _count_yaml_nodes(structure))
     if documents + nested > limits.nodes:
         return TooLarge(f"holds more than {limits.nodes} values: split it into several files")
