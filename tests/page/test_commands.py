@@ -15,7 +15,9 @@ from tests.webhook.rule_folders import write_folder
 
 pytestmark = pytest.mark.long
 
-OF_THE_COMMAND_LINE = re.compile(r"[ `](?:-[nf]|--[a-z]+)\b|(podlaw|kinds)\.yaml|\bpipe\b|podlaw (why|quota)")
+OF_THE_COMMAND_LINE = re.compile(
+    r"[ `](?:-n(?! NAMESPACE -o yaml)|-f|--[a-z]+)\b|(podlaw|kinds)\.yaml|\bpipe\b|podlaw (why|quota)"
+)
 WEB = deployment("shop")
 LIMITS = limit_range("shop", 1)
 
@@ -65,6 +67,10 @@ SITUATIONS = {
         ),
         "choose Kubernetes 1.37",
     ),
+    "kubectl describe": ("Name: web-x\nMessage: The node was low on resource: memory.\n", "Paste YAML instead"),
+    "kubectl describe that is valid YAML": ("Name: web-x\nStatus: Failed\n", "Paste YAML instead"),
+    "pasted message": ("0/3 nodes are available: 3 Insufficient cpu.", "Paste YAML instead"),
+    "manifest with a syntax error": (f"{WEB}a: b: c\n", "mapping values are not allowed"),
     "saved failure": (f"{WEB}status: {{conditions: [{FAILURE}]}}\n", "says that the cluster rejected a Pod"),
 }
 

@@ -46,9 +46,10 @@ def answer_evaluate(job: Job, policies: Sequence[Policy], is_cancelled: IsCancel
     answers, message = answered.answers, answered.message(documents)
     advice = _ADD_LIMIT_RANGE if limit_range_advice(answers, documents) else ""
     data = page_data(message, answers, documents, advice)
-    reword_for_page(data)
+    text = "".join(file.text for file in request.files)
+    reword_for_page(data, text)
     data["namespace"] = request.namespace
-    obstacles = find_unwritable("".join(file.text for file in request.files), answers, range(len(answers)))
+    obstacles = find_unwritable(text, answers, range(len(answers)))
     for index, card in enumerate(data["objects"]):
         card.update(storedAsYaml=_write_stored(message.objects[index]), obstacle=obstacles.get(index))
         card.update(identity=answers[index].subject.identity, line=answers[index].subject.line)

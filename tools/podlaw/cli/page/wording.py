@@ -5,6 +5,7 @@ A rule gives its wording for the page in ``explain``, as ``onPage``.
 
 from typing import Any, Final
 
+from podlaw.manifests.files.kubectl_text import pasted_text_error
 from podlaw.manifests.objects.unknown_kinds import CREATES_CONSTRAINTS
 from podlaw.workloads.double_counting import DOUBLE_COUNTING_ADVICE
 from podlaw.workloads.unknown_creators import MAY_CREATE_PODS
@@ -17,10 +18,16 @@ _ON_PAGE: Final = {
         "nor replicas yet: remove the status from the quota, and paste all manifests of the namespace."
     ),
 }
+_NO_MANIFEST: Final = (
+    "This is not a manifest. Paste YAML instead, such as the output of "
+    "`kubectl get deployments,limitranges,resourcequotas -n NAMESPACE -o yaml`"
+)
 
 
-def reword_for_page(data: dict[str, Any]) -> None:
-    """Change the notes and the findings in the result of ``page_data``."""
+def reword_for_page(data: dict[str, Any], pasted: str) -> None:
+    """Change the errors, the notes and the findings in the result of ``page_data`` about a text."""
+    if not data["objects"] and pasted_text_error(pasted.encode()):
+        data["errors" if data["errors"] else "notes"] = [_NO_MANIFEST]  # such text can happen to be valid YAML
     data["notes"] = [_ON_PAGE.get(note, note) for note in data["notes"]]
     for notice in data["notChecked"]:
         notice["text"] = _ON_PAGE.get(notice["text"], notice["text"])
