@@ -72,10 +72,12 @@ class FileGaps:
         note_gap(unit, notice, unread, self._settings, file=anchor, excludable=excludable, clusters=unit.clusters)
 
     def _place(self, found: Iterable[Unread], anchor: Path, namespace: str, notice: Notice) -> list[Unread]:
-        """Return objects in each namespace that they can be in. ``anchor`` is the file that defines their gap."""
+        """Return objects in each namespace that they can be in, and withdraw the admission of what they deploy."""
         if self._settings.has_context_namespace and namespace == self._planner.namespace:
             namespace = ""  # kubectl cannot apply a gap, so its context says nothing
-        return self._deployer_gaps.place(list(found), anchor, namespace, notice.title)
+        findings = self._deployer_gaps.place(found, anchor, namespace, notice.title)
+        findings.withdraw_admissions()
+        return findings.unread
 
     def _note_skipped_patches(self, units: Units) -> None:
         """Make a gap of each kustomization that would change an object, which was read from its file instead."""

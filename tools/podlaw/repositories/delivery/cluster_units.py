@@ -32,7 +32,7 @@ def assign_clusters(units: Units, plain: PlainFiles) -> tuple[Units, dict[Path, 
     contents = _ClusterContents(destinations)
     units = _copy_for_clusters(units, contents, plain.reader)
     if clusters_by_file:
-        units = plain.read_units(clusters_by_file, contents.are_alike).with_results(units.results)
+        units = plain.read_units(units.deliveries, clusters_by_file, contents.are_alike).with_results(units.results)
     if deployed.flux_clusters.names:
         _assign_clusters_of_releases(Deployed(units, plain.reader))
     return units, clusters_by_file

@@ -1,17 +1,21 @@
-"""Makes a gap of each deployer that changes files of the checkout in a way that podlaw does not follow.
+"""Notes a *gap* for each deployer that changes files of the checkout in a way that podlaw does not follow.
+
+A gap is a file that was not read as it is deployed. It *holds* the workloads, constraints and deployers that may
+therefore differ from what podlaw has read. These decide whether the run fails.
 
 Suppose that a HelmRelease in ``shop`` takes values from a ConfigMap. Its chart is rendered with all other values, so
 that a rejection shows, but no workload of that chart counts as admitted. The gap holds workloads in ``shop``.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from enum import Enum, auto
 from functools import cache
 from itertools import chain
 from pathlib import Path
+from typing import NamedTuple
 
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
 from podlaw.manifests.problems.notices import UNAPPLIED_PATCH, Notice
-from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.delivery.deployed import Deployed, Deployer, list_possible_folders, unapplied_settings
 from podlaw.repositories.delivery.patched_children import may_move, may_patch
@@ -29,8 +33,39 @@ from podlaw.repositories.inputs.files import is_within, real
 from podlaw.repositories.inputs.sources import STANDARD_INPUT
 
 
+class _Cause(Enum):
+    """Why what a deployer applies may differ from what podlaw has read."""
+
+    OTHER_VALUES = auto()
+    """Its chart was rendered with other values."""
+    SETTING = auto()
+    """A setting that podlaw does not apply may change any object."""
+    PATCHES = auto()
+    """The folder was not built as the deployer does it. Only the objects that its patches select may differ."""
+
+
+class Withdrawal(NamedTuple):
+    """Subjects of a content that must not count as admitted."""
+
+    content: Content
+    subjects: Sequence[Subject]
+    reason: str
+
+
+class Findings(NamedTuple):
+    """What a gap holds, and the admissions that it costs."""
+
+    unread: list[Unread]
+    withdrawals: list[Withdrawal]
+
+    def withdraw_admissions(self) -> None:
+        """Mark the workloads in their units."""
+        for content, subjects, reason in self.withdrawals:
+            withdraw_admission(content.unit, subjects, reason)
+
+
 class DeployerGaps:
-    """The gaps that deployers are, and what deployers mean for the other gaps."""
+    """Finds what gaps hold by following the deployers. Only :meth:`note_all` changes the units."""
 
     def __init__(self, deployed: Deployed) -> None:
         self._deployed = deployed
@@ -48,60 +83,73 @@ class DeployerGaps:
         self._targets = list(dict.fromkeys(target for deployer in self._deployers for target in deployer.targets))
 
     def note_all(self) -> set[Path]:
-        """Add to the notice about each such deployer what it deploys. Return the files of those objects."""
+        """Note the gaps of all deployers, and withdraw admissions. Return the files of the objects that gaps hold."""
         files: set[Path] = set()
-        for deployer, content, targets, _ in self._deployers:
+        for deployer in self._deployers:
             unread: list[Unread] = []
-            for target in targets:
-                found = list(self._find_misread(deployer, target))
-                unread += found if target.may_be_own_source and deployer.file != STANDARD_INPUT else []
+            for target in deployer.targets:
+                for findings in self._examine(target, deployer.subject.title):
+                    findings.withdraw_admissions()
+                    # A piped deployer, or one that names the upstream of a fork, costs ticks but fails no run.
+                    if target.may_be_own_source and deployer.subject.file != STANDARD_INPUT:
+                        unread += findings.unread
             if unread:
-                self._note(content.unit, deployer, targets, unread)
+                self._note_gap(deployer, unread)
                 files.update(item.file for item in unread)
         return files
 
-    def _note(self, unit: Documents, deployer: Subject, targets: list[DeployedFolder], unread: list[Unread]) -> None:
-        notice = next((item for item in unit.unchecked if item.title == deployer.title and item.gap is None), None)
-        unit.unchecked = [item for item in unit.unchecked if item is not notice]
-
-        if notice and is_deployer(deployer):
-            text, clusters = notice.text, {target.cluster for target in targets}
-        else:
+    def _note_gap(self, deployer: Deployer, unread: list[Unread]) -> None:
+        """Swap the notice that a deployer is not checked for one about a gap, so that it is not reported twice."""
+        subject, unit, targets = deployer.subject, deployer.content.unit, deployer.targets
+        old = next((item for item in unit.unchecked if item.title == subject.title and item.gap is None), None)
+        if old and is_deployer(subject):  # `DeployerCheck` has given it the reason
+            text, clusters = old.text, {target.cluster for target in targets}
+        else:  # the notice of a HelmRelease names no setting
             settings = ", ".join(unapplied_settings(targets[0], self._list_contents(targets[0]))) or "its values"
             text, clusters = f"podlaw does not apply {settings}: pipe `helm template` to `-f -`", set()
-        notice = Notice(
-            deployer.title, text, deployer.file, deployer.line, name=UNAPPLIED_PATCH, identity=deployer.identity
-        )
-        unit.unchecked.append(notice)
-        note_gap(unit, notice, unread, self._reader.settings, clusters=clusters)
 
-    def _find_misread(self, deployer: Subject, target: DeployedFolder) -> Iterator[Unread]:
-        """Yield the objects that a target changes in ways that podlaw does not follow. None counts as admitted."""
+        new = Notice(subject.title, text, subject.file, subject.line, name=UNAPPLIED_PATCH, identity=subject.identity)
+        unit.unchecked = [*(item for item in unit.unchecked if item is not old), new]
+        note_gap(unit, new, unread, self._reader.settings, clusters=clusters)
+
+    def _examine(self, target: DeployedFolder, title: str) -> Iterator[Findings]:
+        """Yield what the deployer with a ``title`` may change in a target, in ways that podlaw does not follow."""
         contents = self._list_contents(target)
         settings = unapplied_settings(target, contents)
-        lacks_values = any(content.is_chart and has_other_values(content.settings, target) for content in contents)
-        has_failed = target.build_path in self._reader.failed_builds
-        if not (may_change_amounts(settings) or lacks_values or has_failed):
+        cause = self._find_cause(target, contents, settings)
+        if cause is None:
             return
 
-        only_patches = not lacks_values and not may_change_amounts(set(settings) - {"patches", "kustomize.patches"})
-        cause = f"podlaw does not apply {', '.join(settings) or 'its values'}"
+        reason = f"{title} may change it: podlaw does not apply {', '.join(settings) or 'its values'}"
         for content in contents:
-            subjects = [item for item in _list_relevant(content) if not only_patches or may_patch(target.overlay, item)]
-            if not lacks_values or not self._is_deployed_as_read(content):
-                withdraw_admission(content.unit, subjects, f"{deployer.title} may change it: {cause}")
-            yield from self._describe(subjects, content, target, deployer.title)
+            subjects = _list_relevant(content)
+            if cause is _Cause.PATCHES:
+                subjects = [subject for subject in subjects if may_patch(target.overlay, subject)]
+            keeps_admission = cause is _Cause.OTHER_VALUES and self._is_deployed_as_read(content)
+            if not keeps_admission:
+                yield Findings(unread=[], withdrawals=[Withdrawal(content, subjects, reason)])
+            yield self._follow([_describe(subject, content, target) for subject in subjects], title)
 
-        # No unit has the objects that only other values switch on, or that only a build would show.
-        scanned: list[Unread] = []
+        unread, withdrawals = self._follow(list(self._scan_unbuilt(target, contents, settings)), title)
+        yield Findings([item._replace(namespace=_move(item.namespace, target)) for item in unread], withdrawals)
+
+    def _find_cause(self, target: DeployedFolder, contents: list[Content], settings: list[str]) -> _Cause | None:
+        """Return why a target with some unapplied ``settings`` may differ from its contents; None if it cannot."""
+        if any(content.is_chart and has_other_values(content.settings, target) for content in contents):
+            return _Cause.OTHER_VALUES
+        if may_change_amounts(set(settings) - {"patches", "kustomize.patches"}):
+            return _Cause.SETTING
+        if may_change_amounts(settings) or target.build_path in self._reader.failed_builds:
+            return _Cause.PATCHES
+        return None
+
+    def _scan_unbuilt(self, target: DeployedFolder, contents: list[Content], settings: list[str]) -> Iterator[Unread]:
+        """Yield the objects that no unit has, because only other values switch them on, or only a build shows them."""
         if any(content.is_chart for content in contents):
-            scanned += scan_chart(target.folder, release_settings(target).namespace, self._reader)
-        elif "components" in settings or (has_failed and not contents):
+            yield from scan_chart(target.folder, release_settings(target).namespace, self._reader)
+        elif "components" in settings or (target.build_path in self._reader.failed_builds and not contents):
             components = target.overlay.fields.get("components", ())
-            kustomizations = self._scanner.as_flux_builds(target.folder, components)
-            scanned += scan_kustomizations(kustomizations, self._reader)
-        for item in self._follow(scanned, deployer.title):
-            yield item._replace(namespace=_move(item.namespace, target))
+            yield from scan_kustomizations(self._scanner.as_flux_builds(target.folder, components), self._reader)
 
     def _is_deployed_as_read(self, chart: Content) -> bool:
         """Whether another deployer gives a chart the values that it was rendered with."""
@@ -117,46 +165,31 @@ class DeployerGaps:
             contents += (content for file in files for content in self._deployed.contents.get(file, ()))
         return contents
 
-    def _describe(
-        self, subjects: Sequence[Subject], content: Content, target: DeployedFolder, gap: str
-    ) -> list[Unread]:
-        found = []
-        for subject in subjects:
-            written = "" if content.may_lack_namespace(subject) else subject.namespace
-            namespace = _move(EVERYWHERE if may_move(target.overlay, subject) else written, target)
-            role = role_of(subject)
-            found.append(Unread(role, namespace, real(subject.file), subject if role is Role.DEPLOYER else None))
-        return self._follow(found, gap)
-
-    def _follow(self, found: Sequence[Unread], gap: str) -> list[Unread]:
-        """Withdraw the admission of all that the deployers in a gap deploy, and add those objects.
-
-        A deployer that turns out to be one of another repository is left out.
-        """
+    def _follow(self, found: Sequence[Unread], title: str) -> Findings:
+        """Return the objects of a gap, with all that the deployers among them deploy from this checkout."""
         unread = [item for item in found if item.deployer is None]
         waiting = [item.deployer for item in found if item.deployer is not None]
+        reached: list[Content] = []
         seen: set[Path] = set()
         while waiting:
             deployer = waiting.pop()
             targets = self._deployed.read_targets(deployer) or self._deployed.guess_targets(deployer)
-            for target in (target for target in targets if target.may_be_own_source):
-                contents = [item for item in self._list_contents(target) if item.path not in seen]
-                if target.path:  # else it installs a chart from a registry
-                    unread.append(Unread(Role.DEPLOYER, "", real(deployer.file)))
-                for content in contents:
-                    seen.add(content.path)
-                    withdraw_admission(
-                        content.unit, content.subjects, f"it is deployed through {gap}, which is not checked"
-                    )
-                    for subject in _list_relevant(content):
-                        if role_of(subject) is Role.DEPLOYER:
-                            waiting.append(subject)
-                        elif role_of(subject) is Role.CONSTRAINT:
-                            unread.append(Unread(Role.CONSTRAINT, EVERYWHERE, real(subject.file)))
-        return unread
+            own_targets = [target for target in targets if target.may_be_own_source]
+            if any(target.path for target in own_targets):  # else it installs a chart from a registry
+                unread.append(Unread(Role.DEPLOYER, "", real(deployer.file)))
+            for target in own_targets:
+                new = [content for content in self._list_contents(target) if content.path not in seen]
+                seen.update(content.path for content in new)
+                reached += new
+                waiting += _select(Role.DEPLOYER, new)
 
-    def place(self, found: Sequence[Unread], anchor: Path, namespace: str, gap: str) -> list[Unread]:
-        """Return the objects of a file or folder in each namespace that its deployers can give them.
+        # The gap may change where these deployers lead, so their constraints can be in any namespace.
+        unread += (Unread(Role.CONSTRAINT, EVERYWHERE, real(item.file)) for item in _select(Role.CONSTRAINT, reached))
+        reason = f"it is deployed through {title}, which is not checked"
+        return Findings(unread, [Withdrawal(content, content.subjects, reason) for content in reached])
+
+    def place(self, found: Iterable[Unread], anchor: Path, namespace: str, title: str) -> Findings:
+        """Return the objects of an unread file or folder, in each namespace that its deployers can give them.
 
         ``anchor`` is the file that defines the gap, and ``namespace`` is for what gets none from anywhere.
         """
@@ -168,7 +201,7 @@ class DeployerGaps:
                 if any(is_within(file, self._possible_folders(target)) for file in (anchor, item.file)):
                     namespaces.add(_move(item.namespace, target))
             placed += [item._replace(namespace=name or namespace) for name in namespaces]
-        return self._follow(placed, gap)
+        return self._follow(placed, title)
 
 
 def _certainly_deploys(target: DeployedFolder, file: Path) -> bool:
@@ -181,10 +214,24 @@ def _list_relevant(content: Content) -> list[Subject]:
     return [*content.subjects, *(item for item in content.objects if role_of(item) is Role.DEPLOYER)]
 
 
+def _select(role: Role, contents: Iterable[Content]) -> list[Subject]:
+    return [subject for content in contents for subject in _list_relevant(content) if role_of(subject) is role]
+
+
+def _describe(subject: Subject, content: Content, target: DeployedFolder) -> Unread:
+    """Return an object that was read, in the namespace that a target may give it."""
+    written = "" if content.may_lack_namespace(subject) else subject.namespace
+    namespace = _move(EVERYWHERE if may_move(target.overlay, subject) else written, target)
+    role = role_of(subject)
+    return Unread(role, namespace, real(subject.file), subject if role is Role.DEPLOYER else None)
+
+
 def _move(written: str, target: DeployedFolder) -> str:
-    """Return the namespace that a target gives to an object; "" if neither names one."""
-    if MOVING_SETTINGS.intersection(target.unapplied):
+    """Return the namespace that a target gives to an object with a ``written`` one; "" if neither names one."""
+    if MOVING_SETTINGS.intersection(target.unapplied):  # such as a `templatePatch`, which can set any destination
         return EVERYWHERE
-    if not target.namespace or (written and not target.moves_all):
+    if not target.namespace or (written and not target.moves_all):  # Argo CD only fills in a missing namespace
         return written
-    return EVERYWHERE if "{{" in target.namespace else target.namespace
+    if "{{" in target.namespace:  # a parameter of an ApplicationSet that podlaw could not fill in
+        return EVERYWHERE
+    return target.namespace

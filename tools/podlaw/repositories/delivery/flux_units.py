@@ -136,7 +136,8 @@ class FluxUnits:
 
         undeclared = (plan for plan in written.plans if plan.name not in self._planner.declared_names)
         names = {plan.name for plan in undeclared if plan.jobs[0].kustomizations and plan.jobs[0].folder in replaced}
-        units = self._plain_files.read_units(destinations={}).with_results(written.results).without(names)
+        units = self._plain_files.read_units(deliveries={}, destinations={})
+        units = units.with_results(written.results).without(names)
         return units.with_results(self._reader.render(list(self._plan(builds, units))))
 
     def _plan(self, builds: Sequence[_Build], others: Units) -> Iterator[UnitPlan]:
