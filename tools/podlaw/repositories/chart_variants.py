@@ -27,7 +27,7 @@ from podlaw.repositories.renderers.rendering import RenderJob
 
 def find_edited_charts(draft: Draft, units: Units) -> list[RenderJob]:
     """Return the charts that read a file which is being edited, one for each folder."""
-    edited = {draft_job.key for draft_job in draft.readers_of(draft.watched)}
+    edited = {JobKey(job.unit_name, job.file) for job in draft.readers_of(draft.watched)}
     by_folder = {chart.folder: chart for chart in units.jobs if _key_in_draft(chart) in edited}
     return list(by_folder.values())
 
@@ -77,4 +77,4 @@ def register_installers(
         draft_job = draft.jobs[_key_in_draft(chart)]
         for installer_file in installers(chart.folder, candidates):
             installer_job = replace(draft_job, unit_name=installer_file, is_rendered=False)
-            draft.jobs[installer_job.key] = installer_job
+            draft.jobs[JobKey(installer_file, draft_job.file)] = installer_job

@@ -1,7 +1,6 @@
 """Reads manifests from files, folders or a cluster, with the settings of a project."""
 
 from collections.abc import Iterable
-from pathlib import Path
 
 from podlaw.manifests.documents import Reader
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
@@ -11,7 +10,7 @@ from podlaw.repositories.assembly import Assembly
 from podlaw.repositories.dividing.named_constraints import configured_sources
 from podlaw.repositories.dividing.shared_constraints import SharedConstraints
 from podlaw.repositories.inputs.settings import Settings
-from podlaw.repositories.renderers.patches import full_path, patch_files
+from podlaw.repositories.renderers.patches import find_patches
 
 
 def read(
@@ -36,9 +35,9 @@ def read_sources(given: Iterable[Source], namespace: str = "", settings: Setting
     reader = Reader(namespace, kinds=settings.kinds if settings else None)
     sources = list(given)
     reader.expect(sources)
-    patches = set(patch_files(sources))
+    patches = find_patches(sources)
     for source in sources:
-        if patches and full_path(Path(source.label)) in patches:
+        if source.label in patches:
             reader.documents.skipped["Kustomize patch"] += 1
         else:
             reader.source(source)

@@ -9,11 +9,11 @@ If Kustomize cannot build a folder in this way, what podlaw has read stays, and 
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import count
 from pathlib import Path
-from typing import Any, Final, NamedTuple
+from typing import Final, NamedTuple
 
 from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.delivery.deployed import Deployed
@@ -176,7 +176,7 @@ def _paths_read_by(builds: Iterable[_Build]) -> set[Path]:
     return {path for kustomization in kustomizations for path in (kustomization.file.parent, *kustomization.paths)}
 
 
-def _list_unbuilt_paths(deployed: Deployed, builds: Mapping[Path, Any]) -> Iterator[Path]:
+def _list_unbuilt_paths(deployed: Deployed, builds: Container[Path]) -> Iterator[Path]:
     """Yield the paths that a deployer may take as podlaw has first read them."""
     for target in deployed.possible_targets:
         if target.build_path not in builds and target.may_be_from_checkout:

@@ -1,8 +1,9 @@
 """Completes a source of an Application as Argo CD does: from the files in its folder, and from its variables."""
 
 import re
+from collections.abc import Mapping
 from pathlib import Path
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
 from podlaw.manifests.files.file_types import has_keys
 from podlaw.manifests.units.subjects import Subject
@@ -13,24 +14,14 @@ _VARIABLE: Final = re.compile(r"\$\$|\$ARGOCD_APP_(\w+)|\$\{ARGOCD_APP_(\w+)\}")
 _OVERRIDABLE: Final = ("helm", "kustomize", "directory", "plugin")
 
 
-class BuildEnvironment(NamedTuple):
-    """The variables that the files show, without the prefix ``ARGOCD_APP_``."""
+def expand_variables(text: str, environment: Mapping[str, str]) -> str:
+    """Replace ``$ARGOCD_APP_X`` by ``environment["X"]`` (``Envsubst``). Others, such as the commit, stay variables."""
 
-    NAME: str
-    NAMESPACE: str
-    PROJECT_NAME: str
-    SOURCE_PATH: str
-    SOURCE_REPO_URL: str
-    SOURCE_TARGET_REVISION: str
+    def find_value(match: re.Match[str]) -> str:
+        name = match[1] or match[2]
+        return environment.get(name, f"${{ARGOCD_APP_{name}}}") if name else "$"
 
-    def expand(self, text: str) -> str:
-        """Return a text with these variables replaced (``Envsubst``). Others, such as the commit, stay variables."""
-
-        def find_value(match: re.Match[str]) -> str:
-            name = match[1] or match[2]
-            return str(self._asdict().get(name, f"${{ARGOCD_APP_{name}}}")) if name else "$"
-
-        return _VARIABLE.sub(find_value, text)
+    return _VARIABLE.sub(find_value, text)
 
 
 def read_overrides(deployer: Subject, name: str, path: str) -> tuple[dict[Path, Any], list[str]]:

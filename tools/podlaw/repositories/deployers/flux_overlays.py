@@ -59,13 +59,6 @@ class FluxOverlay:
         return folder / f"(Flux {self.digest})"
 
 
-def overlay_of(deployer: Subject) -> FluxOverlay:
-    """Return what a Flux Kustomization adds."""
-    spec = deployer.value.get("spec")
-    fields = {key: items_at(spec, key) for key in ("components", "patches")}
-    return make_overlay(deployer, ("spec",), fields, variables_of(spec))
-
-
 def make_overlay(deployer: Subject, steps: Steps, fields: Mapping[str, Any], variables: Variables) -> FluxOverlay:
     """Return the overlay with those ``fields`` that are not empty."""
     additions = {key: entries for key, entries in fields.items() if entries}

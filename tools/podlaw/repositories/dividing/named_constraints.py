@@ -9,7 +9,6 @@ A named folder without workloads counts like a file. Its subfolders for environm
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 from pathlib import Path
-from typing import NamedTuple
 
 from podlaw.manifests.documents import KUSTOMIZATIONS
 from podlaw.manifests.json_path import text_at
@@ -22,18 +21,10 @@ from podlaw.repositories.inputs.sources import file_source, sources
 from podlaw.repositories.renderers.discovery import InputLayout
 
 
-class CommonFiles(NamedTuple):
-    """The plain files that are meant for all units."""
-
-    labels: set[str]
-    without_workloads: list[Source]
-    """Those that have objects, but no Pods or claims."""
-
-
 def find_common_files(
     names: Sequence[str], layout: InputLayout, plain: Documents, unit_paths: Iterable[Path]
-) -> CommonFiles:
-    """Return the named files, and those in named folders that have neither a workload nor another unit.
+) -> dict[str, Source]:
+    """Return by label the named files, and those in named folders that have neither a workload nor another unit.
 
     ``plain`` is the unit that the files were read into, and ``unit_paths`` are the paths of the others.
     """
@@ -47,9 +38,7 @@ def find_common_files(
     for name, source in layout.plain:
         if not source.is_discovered or real(name) in common_paths or is_within(real_paths[source.label], common_paths):
             common[source.label] = source
-
-    other_labels = {subject.source.label for subject in plain.state.objects if subject.source} - workload_labels
-    return CommonFiles(set(common), [source for label, source in common.items() if label in other_labels])
+    return common
 
 
 def _names_containing_none(names: Iterable[str], paths: Iterable[Path]) -> set[Path]:

@@ -14,7 +14,6 @@ the paths of all workloads and constraints in one namespace.
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from typing import NamedTuple
 
 from podlaw.manifests.reach.folder_names import FOR_ALL, split_path
 from podlaw.manifests.units.contents import Documents
@@ -23,15 +22,6 @@ from podlaw.repositories.sharing.namespace_paths import NamespacePaths, Workload
 
 _Variants = dict[str, Documents]
 """Units with the same workload, by the one name in which their folders differ, such as ``eu`` and ``us``."""
-
-
-class _GroupKey(NamedTuple):
-    """What the variants in one group have in common."""
-
-    folder_pattern: str
-    """Such as ``web/:any``."""
-    workload: ObjectKey | str
-    """Its kind, namespace and name, or the place where it is written."""
 
 
 def find_foreign_paths(index: NamespacePaths) -> Iterator[tuple[Documents, set[str]]]:
@@ -108,12 +98,13 @@ def _find_other_choices(index: NamespacePaths, unit_words: set[str], choices: fr
 
 def _group_variants(workloads: Iterable[Workload]) -> defaultdict[str, list[_Variants]]:
     """Return the groups of variants that each unit is in, by the name of the unit."""
-    groups: dict[_GroupKey, _Variants] = defaultdict(dict)
+    # The variants in a group have the same workload, and folders of one pattern, such as `web/:any`.
+    groups: dict[tuple[str, ObjectKey | str], _Variants] = defaultdict(dict)
     for workload in workloads:
         for pattern, name in _folder_patterns(workload.folder):
             # An overlay can rename a workload, which then still has its place in the base.
             for identity in (workload.subject.object_key, workload.subject.place):
-                groups[_GroupKey(pattern, identity)][name] = workload.unit
+                groups[pattern, identity][name] = workload.unit
 
     by_unit = defaultdict(list)
     for variants in groups.values():
