@@ -350,3 +350,29 @@ def test_a_release_with_an_unknown_source_is_advised_to_add_it(repository):
     files = {"web.yaml": release(targetNamespace="shop"), "limits.yaml": TIGHT, "source.yaml": ""}
     assert "its source is not a GitRepository of the input" in words(repository(CHECKOUT | files))
     assert "✗ 1 rejected" in words(repository(CHECKOUT))
+
+
+OLD_SOURCE = FILES["source.yaml"].replace("main", "old").replace("own", "old")
+
+
+@pytest.mark.parametrize(
+    "spec",
+    [
+        pytest.param({"path": "./apps/${TEAM}"}, id="variable path"),
+        pytest.param({"sourceRef": {"kind": "GitRepository", "name": "old"}}, id="other revision"),
+    ],
+)
+@pytest.mark.parametrize("deployed", [release(), deployment("2Gi", name="api")], ids=["release", "plain workload"])
+@pytest.mark.parametrize(("most", "status"), [("1Gi", 1), ("3Gi", 0)])
+def test_a_workload_is_tried_where_a_deployer_may_move_it(repository, spec, deployed, most, status):
+    files = {
+        "chart/templates/web.yaml": deployment("2Gi" if "HelmRelease" in deployed else "1Mi"),
+        "old.yaml": OLD_SOURCE,
+        "apps/shop/web.yaml": deployed,
+        "apps/shop/kustomization.yaml": "{namespace: blog, resources: [web.yaml]}",
+        "source-of-blog.yaml": FILES["source.yaml"].replace('"name": "own"', '"name": "own", "namespace": "blog"'),
+        "app.yaml": json.dumps(flux(targetNamespace="shop", **spec)),
+        "limits.yaml": limit_range(most, "shop"),
+    }
+    ran = repository(CHECKOUT | files)
+    assert ran.status == status, ran.out
