@@ -265,3 +265,12 @@ def test_a_changed_bound_that_no_request_reaches_is_not_called_equal(podlaw, tmp
     printed = " ".join(podlaw("rules", "diff", *change_rule_set(tmp_path, text, "20Gi", bound)).out.split())
     assert ("a number has changed" in printed) is says_so
     assert ("no difference found" in printed) is not says_so
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("added", "says_so"), [(f"and {REQUEST} < 30Gi", True), ("and true", False)])
+def test_nor_is_a_bound_that_was_added(podlaw, tmp_path, added, says_so):
+    text = write_rule(f'matches(pod.name, "x[0-9]+y") and {REQUEST} > 20Gi', LARGE).replace("BOUND", "it")
+    old, new = change_rule_set(tmp_path, text, "20Gi", f"20Gi {added}")
+    for folders in ((old, new), (new, old)):
+        assert ("a number has changed" in " ".join(podlaw("rules", "diff", *folders).out.split())) is says_so

@@ -130,7 +130,7 @@ def build_search_space(old: Policy, new: Policy, change: RuleChange) -> SearchSp
         texts=_collect_texts(nodes, tables),
         amounts=parse_amounts([*(bound.text for bound in bounds), *_USUAL_AMOUNTS]),
         bounds=[bound for bound in bounds if old_bounds[bound] != new_bounds[bound]] or bounds,
-        moves_any_bound=bool(old_bounds - new_bounds),
+        moves_any_bound=old_bounds != new_bounds,
         moves_several_bounds=(new_bounds - old_bounds).total() > 1,
         conditions=list(dict.fromkeys((*before.conditions, *now.conditions))),
         expiry_days=sorted(expiry_days),
