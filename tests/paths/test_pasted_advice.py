@@ -246,6 +246,26 @@ def test_the_advice_for_a_wrong_type_passes(tmp_path):
     assert list_failures(pasted) == []
 
 
+MISSPELT = {
+    "c.limits.memory": "@ > 1Gi",
+    "c.resources.limits.memory": "@ > 1Gi",
+    "c.resources.requests.memory": "isLarge(@)",
+    "pod.labels.team": '@ = "a"',
+    "pod.metadata.labels.team": "isShort(@)",
+    "c.command[0]": '@ = "sh"',
+    "(c.command + c.args)[0]": '@ = "sh"',
+}
+
+
+def test_the_advice_for_another_spelling_passes(tmp_path):
+    drafts = [{"when": when.replace("@", value)} for value, when in MISSPELT.items()]
+    (checked,) = check(tmp_path / "drafts", [drafts])
+    advice = [re.search("`(.*?)`", problems[0].hint)[1] for _, problems in checked]
+    pasted = [{"when": when.replace("@", code)} for code, when in zip(advice, MISSPELT.values(), strict=True)]
+    assert list_failures(check(tmp_path / "pasted", [pasted])) == []
+    assert ["is absent" in code for code in advice] == ["limits" in value for value in MISSPELT]  # 0 is under any cap
+
+
 def test_a_tested_loop_decides_as_a_named_one_does(tmp_path):
     most = f"(max of {LIMIT} for o in pod.containers)"
     renamed = '(max of x.limits["memory"] for x in pod.containers)'
