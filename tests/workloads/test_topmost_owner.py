@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podlaw.cluster.errors import NoReadAccessError
+from podlaw.cluster.errors import ClusterError, NoReadAccessError
 from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.masked_reads import MaskedReads
 from podlaw.engine import Policy
@@ -126,6 +126,50 @@ def test_an_audit_tells_equal_pods_of_different_owners_apart(run):
     assert "of DaemonSet agent." in printed
 
 
+def pod_of(controller):
+    return running(made("Pod", "one", controller))
+
+
+def labelled(workload, team="shop"):
+    return workload | {"metadata": workload["metadata"] | {"labels": {"team": team}}}
+
+
+IS_CRON_JOB, IS_JOB = (f'(owner.kind otherwise "") = "{kind}"' for kind in ("CronJob", "Job"))
+OTHER_TEAM = '(owner.labels["team"] otherwise "") != "shop"'
+ALONE, WEB_1 = made("Job", "alone"), made("ReplicaSet", "web-1", WEB)
+
+
+@pytest.mark.parametrize(
+    ("when", "objects", "status"),
+    [
+        (IS_CRON_JOB, [pod_of(ALONE), ALONE], 0),
+        (IS_CRON_JOB, [pod_of(ALONE)], 1),
+        (IS_CRON_JOB, [pod_of(NUMBERED), NUMBERED], 0),
+        (IS_JOB, [pod_of(BY_HAND), BY_HAND], 0),
+        (IS_JOB, [pod_of(WORKER), WORKER], 0),
+        (IS_JOB, [pod_of(BY_HAND), BY_HAND | {"metadata": BY_HAND["metadata"] | {"namespace": "other"}}], 1),
+        (OTHER_TEAM, [pod_of(AGENT), labelled(AGENT)], 0),
+        (OTHER_TEAM, [pod_of(WEB_1), WEB_1, labelled(WEB)], 0),
+        (OTHER_TEAM, [pod_of(SCHEDULED), labelled(NIGHTLY)], 0),
+        (OTHER_TEAM, [pod_of(SCHEDULED), labelled(NIGHTLY, "other")], 1),
+    ],
+)
+def test_a_running_pod_has_the_owner_that_its_export_shows(podlaw, tmp_path, when, objects, status):
+    (tmp_path / "all.yaml").write_text("\n---\n".join(map(json.dumps, objects)))
+    options = (
+        "--rules",
+        house(tmp_path / "house", {"name": "ban", "when": when, "deny": "no"}),
+        "-f",
+        tmp_path / "all.yaml",
+    )
+    assert [podlaw(command, *options).status for command in ("evaluate", "audit")] == [status, status]
+
+
+def test_an_audit_tells_the_pods_of_numbered_jobs_apart(run):
+    jobs = [made("Job", f"order-2945088{digit}") for digit in "012"]
+    assert "of CronJob order." in run("audit", *map(pod_of, jobs), *jobs[:2])
+
+
 class Cluster(View):
     def __init__(self, *workloads):
         super().__init__(namespace())
@@ -176,9 +220,11 @@ def banning(folder, kind):
 
 
 class WithoutCustomKinds(Cluster):
+    error = NoReadAccessError
+
     async def stored(self, kind, name, namespace):
         if kind == "JobSet":
-            raise NoReadAccessError
+            raise self.error
         return await super().stored(kind, name, namespace)
 
 
@@ -186,6 +232,16 @@ class WithoutCustomKinds(Cluster):
 def test_a_parent_that_the_webhook_may_not_read_can_leave_a_pod_unchecked(tmp_path, banned, reason):
     review = review_of(made("Pod", "one", WORKER), user=CONTROLLER)
     assert answered(Policy.load(banning(tmp_path, banned)), review, WithoutCustomKinds(WORKER)).reason == reason
+
+
+@pytest.mark.parametrize("error", [NoReadAccessError, ClusterError])
+@pytest.mark.parametrize("banned", ["JobSet", "CronJob"])
+def test_an_unread_parent_matters_to_a_job_only_if_it_can_change_the_outcome(tmp_path, banned, error):
+    cluster = WithoutCustomKinds()
+    cluster.error = error
+    answer = answered(Policy.load(banning(tmp_path, banned)), review_of(WORKER), cluster)
+    assert not answer.error
+    assert any("may belong to a JobSet" in text for text in answer.warnings) == (banned == "JobSet")
 
 
 @pytest.mark.parametrize(
@@ -231,8 +287,7 @@ def test_masked_references_in_an_old_log_matter_only_if_they_can_name_the_owner(
 @pytest.mark.parametrize(("parent", "child"), [(NIGHTLY, BY_HAND), (WEB, made("ReplicaSet", "web-1", WEB))])
 @pytest.mark.parametrize("team", ["shop", "other"])
 def test_the_labels_are_those_of_the_topmost_workload(podlaw, tmp_path, parent, child, team):
-    rule = {"name": "team", "when": '(owner.labels["team"] otherwise "") != "shop"', "deny": "no team"}
-    labelled = parent | {"metadata": parent["metadata"] | {"labels": {"team": team}}}
-    (tmp_path / "all.yaml").write_text("\n---\n".join(map(json.dumps, (child, labelled))))
+    rule = {"name": "team", "when": OTHER_TEAM, "deny": "no team"}
+    (tmp_path / "all.yaml").write_text("\n---\n".join(map(json.dumps, (child, labelled(parent, team)))))
     options = "--rules", house(tmp_path / "house", rule), "-f", tmp_path / "all.yaml"
     assert {podlaw(command, *options).status for command in ("evaluate", "audit")} == {0 if team == "shop" else 1}

@@ -25,6 +25,7 @@ from podlaw.webhook.view import View
 
 _READ_SECONDS: Final = 0.3
 _REFERENCES: Final = ("metadata", "ownerReferences")
+_UNREAD: Final = {"controller": False, UNCONFIRMED: True}
 
 _CONTROLLER_MANAGER: Final = "system:kube-controller-manager"
 _ADMINISTRATORS: Final = "system:masters"
@@ -124,7 +125,10 @@ async def with_confirmed_parent(review: Review, view: View) -> Review:
     """Return the review of a workload, in which it names the workload that has created it only if that exists."""
     if review.kind not in parent_kinds() or not controller_references(review.value):
         return review
-    _, references = await _read_parent(Subject(review.kind, review.value, "", review.namespace), view)
+    try:
+        _, references = await _read_parent(Subject(review.kind, review.value, "", review.namespace), view)
+    except ClusterError:  # most rules do not depend on the parent
+        references = [reference | _UNREAD for reference in controller_references(review.value)]
     old = review.old and changed(review.old, _REFERENCES, references)
     return replace(review, value=changed(review.value, _REFERENCES, references), old=old)
 
@@ -138,7 +142,7 @@ async def _read_parent(workload: Subject, view: View) -> tuple[Subject | None, l
         try:
             parent = await _read_workload(reference, workload.namespace, view)
         except NoReadAccessError:
-            return None, [reference | {"controller": False, UNCONFIRMED: True}]
+            return None, [reference | _UNREAD]
         if parent is not None:
             return parent, [reference]
     return None, []

@@ -99,7 +99,7 @@ class Answers:
         parts: list[Any] = [pod.cluster, pod.workload, pod.may_be_resized]
         # The other inputs follow from the Pod. None stands for each, so that the rules which need them count.
         others = self._find_namespace(pod.cluster, pod.namespace).state.inputs_for(pod.subject)
-        inputs = dict.fromkeys((*others, "time")) | {"pod": pod.value}
+        inputs = dict.fromkeys((*others, "time")) | {"pod": pod.value, "owner": others.get("owner")}
         for side in self.sides.question.sides:
             policy, kubernetes = self.sides.policy(side), self.sides.version(side, pod.cluster)
             try:

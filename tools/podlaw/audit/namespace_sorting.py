@@ -50,7 +50,7 @@ class SortedObjects:
     def sort(self, parts: Sequence[Part], troubled: Collection[TroubledWorkload], *, with_all_pods: bool) -> None:
         """Write the objects of each namespace in the order of the input, and the Pods of some workloads apart."""
         needs = _PodNeeds()
-        for key, entry in _read_entries(parts, lambda text: with_all_pods or not _looks_like_owned_pod(text)):
+        for key, entry in _read_entries(parts, lambda text: with_all_pods or not looks_like_owned_pod(text)):
             if with_all_pods or not entry.is_running_pod:
                 self._add_for_evaluation(key, entry)
                 needs.note(key, entry)
@@ -118,7 +118,7 @@ def _read_entries(parts: Sequence[Part], is_wanted: Callable[[bytes], bool]) -> 
                 yield (part.cluster, namespace_of(value)), Entry(without_data(value, kind), kind, part.file, line)
 
 
-def _looks_like_owned_pod(text: bytes) -> bool:
+def looks_like_owned_pod(text: bytes) -> bool:
     """Whether a record is one existing Pod of a workload, as most are."""
     phase = text.rfind(b"phase")  # the status comes last, and this is far quicker than a search
     has_phase = phase >= 0 and _PHASE.match(text, phase)
@@ -130,7 +130,7 @@ def _is_other_pod(text: bytes, names: Container[bytes]) -> bool:
 
     A Pod with ``generateName: web-7d9-`` can belong to ``web``, ``web-7d9`` or ``web-7d9-``.
     """
-    prefix = _PREFIX.search(text) if _looks_like_owned_pod(text) else None
+    prefix = _PREFIX.search(text) if looks_like_owned_pod(text) else None
     if prefix is None:
         return False
     beginnings = accumulate(prefix[1].split(b"-"), lambda start, word: start + b"-" + word)

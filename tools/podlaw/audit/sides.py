@@ -67,8 +67,7 @@ class Sides:
         """Add to the documents what their cluster has for some namespaces: constraints, classes and the user."""
         known, state = self.question.states[cluster], documents.state
         documents.ignored = dict.fromkeys(self.question.ignored, "")
-        state.surroundings, state.user = known.surroundings, known.user
-        state.missing_objects |= known.missing_objects
+        state.join(known)
 
         for namespace in namespaces:
             for constraint in list_lacking(state.all_constraints_in(namespace), known.all_constraints_in(namespace)):

@@ -11,8 +11,8 @@ There are three ways to add a constraint, which differ if the namespace already 
     add_values   plain JSON values             both are kept
 """
 
-from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections import ChainMap, defaultdict
+from collections.abc import Iterable, Iterator, Mapping, MutableMapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import product
 from typing import Any, Final, NamedTuple
@@ -90,7 +90,7 @@ class ClusterState:
     """The objects that updates replace."""
     unknown_users: dict[str, list[Subject]] = field(default_factory=lambda: defaultdict(list))
     """The workloads whose Pods cannot be evaluated, but may use up a quota; by the namespace of these Pods."""
-    _controllers: dict[ObjectName, Any] = field(default_factory=dict, repr=False, compare=False)
+    _controllers: MutableMapping[ObjectName, Any] = field(default_factory=dict, repr=False, compare=False)
     _default_classes: dict[str, str] = field(default_factory=dict, repr=False, compare=False)
     _variable_namespaces: set[str] = field(default_factory=set, repr=False, compare=False)
     user: Mapping[str, Any] | None = None
@@ -119,8 +119,19 @@ class ClusterState:
             self._default_classes.clear()
         elif subject.kind in LIMITING and is_of(subject.value, ("",)):
             self._add_constraint(subject)
-        elif subject.kind != POD:
+        else:
+            self.add_controller(subject)
+
+    def add_controller(self, subject: Subject) -> None:
+        """Note an object that may be the owner of others."""
+        if subject.kind not in OBJECT_INPUTS and "spec" in subject.value:
             self._controllers[ObjectName(subject.kind, subject.namespace, subject.name)] = subject.value
+
+    def join(self, cluster: ClusterState) -> None:
+        """Take what all namespaces of a cluster share. Its workloads can be the owners of the Pods here."""
+        self.surroundings, self.user = cluster.surroundings, cluster.user
+        self.missing_objects |= cluster.missing_objects
+        self._controllers = ChainMap(self._controllers, cluster._controllers)
 
     def _add_constraint(self, constraint: Subject) -> None:
         replaced = self.replaced_by(constraint)
@@ -234,19 +245,29 @@ class ClusterState:
     def _find_owner(self, subject: Subject) -> Any:
         """Return the topmost of a subject's workloads that is among the objects, or what a Pod says about it."""
         if subject.owner is not None:
-            parent = object_name(subject.owner.value, subject.owner.kind)._replace(namespace=subject.namespace)
-            is_other_object = parent.kind != subject.owner.kind and parent in self._controllers
-            if is_other_object and parent.kind in parent_kinds().get(subject.owner.kind, ()):
-                return self._controllers[parent]
-            return subject.owner.as_input
-        if subject.kind != POD:
+            parent = self._find_parent(subject.owner.value, subject.owner.kind, subject.namespace)
+            return parent or subject.owner.as_input
+        named = owner_of(subject.value) if subject.kind == POD else None
+        if named is None:
             return None
 
-        job = object_name(subject.value, POD)._replace(namespace=subject.namespace)
-        if job.kind == "Job" and job in self._controllers:  # its references say more than its name
-            references = controller_references(self._controllers[job])
-            return {"kind": job.kind, "metadata": {"name": job.name, "ownerReferences": references}}
-        return owner_of(subject.value)
+        name = object_name(subject.value, POD)._replace(namespace=subject.namespace)
+        if name.kind != "Job" or name not in self._controllers:  # the references of a Job say more than its name
+            name = ObjectName(named["kind"], subject.namespace, named["metadata"]["name"])
+        workload = self._controllers.get(name)
+        if workload is None:
+            return named
+
+        topmost = self._find_parent(workload, name.kind, subject.namespace) or workload
+        labels, references = at(topmost, ("metadata", "labels")) or {}, controller_references(workload)
+        return {"kind": name.kind, "metadata": {"name": name.name, "labels": labels, "ownerReferences": references}}
+
+    def _find_parent(self, workload: Any, kind: str, namespace: str) -> Any:
+        """Return the workload that has created a Job or ReplicaSet, if it is among the objects."""
+        parent = object_name(workload, kind)._replace(namespace=namespace)
+        if parent.kind != kind and parent in self._controllers and parent.kind in parent_kinds().get(kind, ()):
+            return self._controllers[parent]
+        return None
 
     def _storage_inputs(self, subject: Subject) -> dict[str, Any]:
         """Return what is known about the default StorageClass, if a claim or an ephemeral volume may get it."""

@@ -8,6 +8,8 @@ from typing import Final
 from podlaw.audit.decoding import objects_in
 from podlaw.audit.files import Part
 from podlaw.audit.manifest_rows import input_rows
+from podlaw.audit.namespace_sorting import looks_like_owned_pod
+from podlaw.audit.objects import namespace_of
 from podlaw.audit.question import Question
 from podlaw.audit.rows import Tally
 from podlaw.audit.sides import Sides
@@ -15,8 +17,9 @@ from podlaw.cli.audits.collected import Inputs
 from podlaw.cli.audits.plain_files import expand_names, find_plain_files
 from podlaw.cli.audits.units import export_units, read_repository
 from podlaw.cli.nodes.files import NodeFiles
+from podlaw.engine import Policy
 from podlaw.manifests.decoding.decoder import ManifestError
-from podlaw.manifests.json_path import text_at
+from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
 from podlaw.manifests.problems.notices import GAP
 from podlaw.manifests.units.contents import Documents
@@ -82,6 +85,18 @@ def left_out_rows(left_out: Documents, parts: Sequence[Part], question: Question
     }
     left_out.unchecked = mark_gaps(left_out, Sides(question).last_policy.has_rejecting_house_rules)
     return input_rows(left_out, _NO_CLUSTER)
+
+
+def add_workloads(parts: Sequence[Part], question: Question) -> None:
+    """Add the metadata of all workloads to the states, since house rules can read the ``owner`` of a running Pod."""
+    if not any(Policy.load(side.rules).outline.has_house_rules for side in question.sides):
+        return
+    for part in parts:
+        for value, kind, _ in objects_in(part, lambda text: not looks_like_owned_pod(text)):
+            if isinstance(value, dict) and "spec" in value:
+                metadata = {key: at(value, ("metadata", key)) for key in ("name", "labels", "ownerReferences")}
+                workload = Subject(kind, {"metadata": metadata, "spec": {}}, "", namespace_of(value))
+                question.states[part.cluster].add_controller(workload)
 
 
 def _has_deployer(part: Part) -> bool:
