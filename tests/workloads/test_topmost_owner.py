@@ -250,11 +250,14 @@ def test_an_unread_parent_matters_to_a_job_only_if_it_can_change_the_outcome(tmp
         ("CronJob", {}, pb.ADMISSION_NOT_CHECKED),
         ("CronJob", {"owner": made("Job", "by-hand")}, pb.ADMISSION_ADMITTED),
         ("CronJob", {"owner": BY_HAND}, pb.ADMISSION_REJECTED),
+        ("JobSet", {}, pb.ADMISSION_NOT_CHECKED),
+        ("ScaledJob", {}, pb.ADMISSION_NOT_CHECKED),
+        ("JobSet", {"owner": BY_HAND}, pb.ADMISSION_ADMITTED),
         ("DaemonSet", {}, pb.ADMISSION_ADMITTED),
         ("Job", {}, pb.ADMISSION_REJECTED),
     ],
 )
-def test_a_pod_without_its_job_may_belong_to_a_cron_job(tmp_path, banned, job, outcome):
+def test_a_pod_without_its_job_may_belong_to_any_creator_of_jobs(tmp_path, banned, job, outcome):
     request = request_with({"pod": made("Pod", "one", BY_HAND), **job}, pb.EvaluateRequest())
     assert evaluate(request, Policy.load(banning(tmp_path, banned))).outcome == outcome
 

@@ -24,9 +24,11 @@ def check_owner(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
         return
 
     request = admission_request(call.message, call.request, call.policy)
-    inputs = changed(request.inputs, _REFERENCES, [parents[0] | {"controller": True}])
-    if rejections := call.policy.evaluate(replace(request, inputs=inputs), call.is_cancelled).refusals:
-        rule = rejections[0].name
-        kind, parent_kind = text_at(inputs, "owner", "kind"), text_at(parents[0], "kind")
-        text = f"its {kind} may belong to a {parent_kind}, and {rule} would then reject it: check that {kind} too"
-        yield Doubt(finding_message(new_warning(text, NOT_CHECKED, {"undecidedRule": rule})), Claim.ADMISSION)
+    for parent in parents:
+        inputs = changed(request.inputs, _REFERENCES, [parent | {"controller": True}])
+        if rejections := call.policy.evaluate(replace(request, inputs=inputs), call.is_cancelled).refusals:
+            rule = rejections[0].name
+            kind, parent_kind = text_at(inputs, "owner", "kind"), text_at(parent, "kind")
+            text = f"its {kind} may belong to a {parent_kind}, and {rule} would then reject it: check that {kind} too"
+            yield Doubt(finding_message(new_warning(text, NOT_CHECKED, {"undecidedRule": rule})), Claim.ADMISSION)
+            return

@@ -7,6 +7,7 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.engine.values.wording import plural
 from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.objects.kinds import parent_kinds
 
 UNSCHEDULED: Final = "0" * 8
 """Stands for the scheduled time in the name of a Job that podlaw makes from the template of a CronJob."""
@@ -120,7 +121,8 @@ def owner_of(pod: Any) -> dict[str, Any] | None:
 
     metadata: dict[str, Any] = {"name": workload.name}
     if workload.kind == "Job":  # `kubectl create job --from=cronjob/...` gives it any name
-        metadata["ownerReferences"] = [{"kind": "CronJob", "name": workload.name, UNCONFIRMED: True}]
+        creators = parent_kinds()[workload.kind]
+        metadata["ownerReferences"] = [{"kind": kind, "name": workload.name, UNCONFIRMED: True} for kind in creators]
     return {"kind": workload.kind, "metadata": metadata}
 
 
