@@ -164,7 +164,7 @@ def test_why_does_not_count_a_failing_workload_as_admitted(podlaw, tmp_path):
     assert "would be admitted" not in ask_why(podlaw, tmp_path / "files", quota({"pods": "2"})).out
 
     save(tmp_path / "files/api.yaml", within("default", deployment(name="api")))
-    assert "1 other would be admitted" in ask_why(podlaw, tmp_path / "files", quota({"pods": "2"})).out
+    assert "! 1 other would be admitted" in ask_why(podlaw, tmp_path / "files", quota({"pods": "2"})).out
 
 
 @pytest.mark.parametrize(("line", "status"), [("", 1), ("  namespace: blog\n", 0)], ids=["none", "another"])

@@ -48,7 +48,8 @@ def admitted_count_lines(
 
     follows_entries = len(admitted) < len(answers) or documents.unchecked or has_earlier_entries
     noun = "other" if follows_entries else "object"
-    has_warnings = any(answer.warnings for answer in admitted)
+    # The warning that fails an object, such as a quota that is too small, can concern the others too.
+    has_warnings = any(answer.warnings for answer in answers if answer.outcome is Outcome.ADMITTED)
     sign = "warning" if has_warnings else choose_usual_sign(answers, documents)
     yield style.heading(sign, f"{counted(len(admitted), noun)} would be admitted", "-v shows more")
 
