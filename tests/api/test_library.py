@@ -1,5 +1,6 @@
 """``podlaw.api``, and its page."""
 
+import inspect
 import json
 import re
 from decimal import Decimal
@@ -10,6 +11,7 @@ import yaml
 from podlaw.api import (
     ADMISSION_NOT_CHECKED,
     ADMISSION_REJECTED,
+    Policy,
     PolicyError,
     RequestError,
     evaluate,
@@ -136,3 +138,9 @@ def test_manifests_without_an_object_are_not_admitted(manifests):
 def test_manifests_are_texts_or_paths(manifests):
     with pytest.raises(RequestError, match="manifests"):
         evaluate_manifests(manifests)
+
+
+@pytest.mark.parametrize("name", [name for name, member in vars(Policy).items() if inspect.isfunction(member)])
+def test_each_method_of_a_policy_has_a_signature(name):
+    """``help`` and ``mock.create_autospec`` ask for it, which evaluates the annotations."""
+    assert "self" in inspect.signature(getattr(Policy, name)).parameters

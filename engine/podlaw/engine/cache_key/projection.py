@@ -89,24 +89,6 @@ def nest(selection: Selection, steps: Sequence[str]) -> Selection:
     return selection
 
 
-def apply_changes(whole: Any, reduced: Any, changed: Any) -> Any:
-    """Return a ``whole`` JSON value with the changes by which rules turned its ``reduced`` form into ``changed``."""
-    if reduced is whole:
-        return changed  # nothing was left out
-    if type(reduced) is list:
-        return list(map(apply_changes, whole, reduced, changed, strict=False))
-    if type(reduced) is not dict:
-        return whole  # the projection has a stand-in here
-    # Rules have removed a member if they saw it, and it is gone.
-    result = {name: value for name, value in whole.items() if name in changed or name not in reduced}
-    for name, value in changed.items():
-        if name not in reduced:
-            result[name] = value
-        elif name in whole:
-            result[name] = apply_changes(whole[name], reduced[name], value)
-    return result
-
-
 def compile_projection(selection: Selection) -> Projection:
     """Return a function that returns what matters of a value."""
     body = *_write_value(selection, 0), "return v0"

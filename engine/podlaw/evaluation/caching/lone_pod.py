@@ -18,9 +18,10 @@ from typing import Final
 from podlaw.analysis.handover import receiver
 from podlaw.engine.cache_key.field_usage import FieldUsage
 from podlaw.engine.cache_key.follow_ups import FollowUps, ForwardedInput
-from podlaw.engine.cache_key.relevance import Relevance, Relevant
+from podlaw.engine.cache_key.relevance import Relevance
 from podlaw.engine.policy import Policy
 from podlaw.engine.questions import minor_of, operation_of
+from podlaw.engine.runtime.relevant import Relevant
 from podlaw.engine.syntax.outline import Handover, Question
 from podlaw.engine.values.own_names import unqualified
 from podlaw.engine.verdict import Request

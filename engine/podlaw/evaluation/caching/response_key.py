@@ -15,8 +15,8 @@ from collections.abc import Mapping
 from typing import Any, Final, NamedTuple
 
 from podlaw.engine import Policy, Request
-from podlaw.engine.cache_key.relevance import Relevant
 from podlaw.engine.runtime.json_compare import encode_key
+from podlaw.engine.runtime.relevant import Relevant
 from podlaw.evaluation.caching.lone_pod import reduce_lone_pod
 from podlaw.manifests.decoding.plain_json import decode, encode
 from podlaw.manifests.json_path import Steps, at, changed
