@@ -15,6 +15,7 @@ from podlaw.conformance.case_files.format import Case, CasesError, read_corpus
 from podlaw.conformance.case_files.log_lines import MISSING_CALLS, describe_missing
 from podlaw.conformance.masked_reads import local_target
 from podlaw.conformance.replaying import CaseResult, TargetError
+from podlaw.engine.values.records import Record
 
 __all__ = ["CasesError", "RecordedCase", "Server", "read_cases", "replay"]
 
@@ -35,8 +36,7 @@ class RecordedCase:
     """All cases that were read with it. Only together do they show which fields of a node a log has kept."""
 
 
-@dataclass(frozen=True, slots=True)
-class Server:
+class Server(Record, frozen=True):
     """A running server. The fields have the meanings of the options of ``podlaw cases replay``."""
 
     address: str

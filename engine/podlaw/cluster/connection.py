@@ -9,7 +9,7 @@ import json
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from http import HTTPStatus
 from time import sleep
 from typing import Any, Final, NoReturn
@@ -25,6 +25,7 @@ from podlaw.cluster.errors import (
 )
 from podlaw.cluster.resets import repeat_after_reset
 from podlaw.cluster.resources import PODS, Resource
+from podlaw.engine.values.records import Record
 from podlaw.installation import missing_extra
 from podlaw.manifests.decoding.deep_json import split_deep
 from podlaw.manifests.json_path import text_at
@@ -42,8 +43,7 @@ _MAX_LEVELS: Final = 90
 """Values nested deeper are cut out, or the managedFields of one object could make its whole list unreadable."""
 
 
-@dataclass(frozen=True, slots=True)
-class Connection:
+class Connection(Record, frozen=True):
     """An API server: its name in the output, and the namespace to use if none is named.
 
     A request fails if there is no answer within ``seconds``.

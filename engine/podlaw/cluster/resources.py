@@ -1,15 +1,14 @@
 """The resources that podlaw reads from a cluster, and their names on the command line."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import Final
 from urllib.parse import quote
 
 from podlaw.cluster.errors import ClusterError
+from podlaw.engine.values.records import Record
 
 
-@dataclass(frozen=True, slots=True)
-class Resource:
+class Resource(Record, frozen=True):
     """A resource of the API: its group, its version, its name in paths, and the short names that kubectl accepts."""
 
     group: str
@@ -80,8 +79,7 @@ NAMED: Final = (
 """The built-in resources that a user can name on the command line."""
 
 
-@dataclass(frozen=True, slots=True)
-class Wanted:
+class Wanted(Record, frozen=True):
     """An object to read, or all objects of a resource if the name is empty."""
 
     resource: Resource

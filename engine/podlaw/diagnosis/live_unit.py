@@ -6,7 +6,7 @@ rejected. So its Pod is marked with ``may_exist``, which says that the quotas ma
 A subject without a ``source`` comes from the cluster and not from a file.
 """
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.cluster.resources import PODS
@@ -14,6 +14,7 @@ from podlaw.diagnosis.inventory import Inventory
 from podlaw.diagnosis.new_constraints import namespaces_with_new_constraints
 from podlaw.diagnosis.observation import Observation
 from podlaw.diagnosis.updates import immutable_change
+from podlaw.engine.values.records import Record
 from podlaw.manifests.json_path import at, changed
 from podlaw.manifests.objects.pod_groups import has_ended
 from podlaw.manifests.objects.rollouts import update_progress
@@ -25,8 +26,7 @@ from podlaw.manifests.units.subjects import CLAIM, QUOTA, ObjectKey, Owner, Subj
 _POD_COUNT: Final = ("spec", "hard", "count/pods")
 
 
-@dataclass(frozen=True, slots=True)
-class LiveObject:
+class LiveObject(Record, frozen=True):
     """What the cluster reports about an object, and what the files would change for it."""
 
     observation: Observation | None = None
@@ -49,8 +49,7 @@ class LiveObject:
         return self.observation.pods if self.observation else []
 
 
-@dataclass(frozen=True, slots=True)
-class LiveUnit:
+class LiveUnit(Record, frozen=True):
     """A unit, and the state of its objects in the cluster."""
 
     unit: Documents

@@ -27,7 +27,7 @@ import hashlib
 import json
 import re
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 
 from podlaw.engine.errors import Place, PolicyError, Problem
@@ -53,6 +53,7 @@ from podlaw.engine.syntax.rule_files import MANIFEST, RuleFiles, rule_files
 from podlaw.engine.syntax.rule_tree import RuleSet, definitions_in
 from podlaw.engine.syntax.yaml_nodes import Mapping, as_mapping
 from podlaw.engine.values.own_names import unqualified
+from podlaw.engine.values.records import Record
 
 _EXTEND_HINT = "to build on the shipped rules, write `extends: kubernetes-resources` in policy.yaml"
 
@@ -105,8 +106,7 @@ def tree_of(files: RuleFiles, parse: Parse = parse_file, *, dropping: Dropping =
     return mark_own_fields(_mark_unread_fields(tree, files), files)
 
 
-@dataclass(frozen=True, slots=True)
-class _ParsedChain:
+class _ParsedChain(Record, frozen=True):
     """The files of a chain, parsed but not yet merged. ``folders`` has neither tests nor the tables of ``kinds``."""
 
     folders: list[Files]

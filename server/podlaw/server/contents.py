@@ -2,13 +2,12 @@
 
 import logging
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 
+from podlaw.engine.values.records import Record
 from podlaw.server.log import log_event
 
 
-@dataclass(frozen=True, slots=True)
-class Contents:
+class Contents(Record, frozen=True):
     """A summary of a loaded folder. ``skipped`` are paths that gave no rules."""
 
     folder: str

@@ -7,9 +7,9 @@ A server reports each loss twice: in its own log, and in the decision log as soo
 import json
 import logging
 from collections.abc import Iterable
-from dataclasses import dataclass
 from typing import Final
 
+from podlaw.engine.values.records import Record
 from podlaw.server.log import format_line
 
 LOSS_EVENT: Final = "decisions not logged"
@@ -19,8 +19,7 @@ GAP_EVENT: Final = "gap"
 """Records a gap in the decision log."""
 
 
-@dataclass(frozen=True, slots=True)
-class Gap:
+class Gap(Record, frozen=True):
     """Some missing calls: the last ``count`` of the ``total`` that a server has lost since its start."""
 
     count: int

@@ -1,7 +1,8 @@
 """The mode of a namespace: what its label says, within what the operator allows."""
 
-from dataclasses import dataclass
 from typing import Final
+
+from podlaw.engine.values.records import Record
 
 MODE_LABEL: Final = "podlaw.dev/mode"
 WARN, DENY, OFF = "warn", "deny", "off"
@@ -9,8 +10,7 @@ MODES: Final = (OFF, WARN, DENY)
 """From the loosest to the strictest."""
 
 
-@dataclass(frozen=True, slots=True)
-class Modes:
+class Modes(Record, frozen=True):
     """The mode of namespaces without a label, and whether a label may choose a looser one."""
 
     default: str = WARN

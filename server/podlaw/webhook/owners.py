@@ -8,11 +8,12 @@ save them by removing "Pod" and "PersistentVolumeClaim" from the first line of t
 """
 
 import asyncio
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from enum import Enum, auto
 from typing import Any, Final
 
 from podlaw.cluster.errors import ClusterError, NoReadAccessError
+from podlaw.engine.values.records import Record
 from podlaw.manifests.json_path import changed, items_at, text_at
 from podlaw.manifests.objects.creators import SYSTEM_ACCOUNTS, creator_of
 from podlaw.manifests.objects.kinds import parent_kinds, shipped_kinds
@@ -51,8 +52,7 @@ class Trust(Enum):
     """Nothing confirms them, and the rules see none."""
 
 
-@dataclass(frozen=True, slots=True)
-class Ownership:
+class Ownership(Record, frozen=True):
     """The topmost workload of a Pod, and the manifest of its own controller, as far as they could be read."""
 
     owner: Owner | None = None

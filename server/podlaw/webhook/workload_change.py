@@ -5,10 +5,11 @@ StatefulSet a new image, only the Pod has changed. Its ephemeral volumes are cre
 from ``volumeClaimTemplates`` stay.
 """
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from itertools import islice
 from typing import Any, Final
 
+from podlaw.engine.values.records import Record
 from podlaw.manifests.objects.workloads import subjects_of
 from podlaw.manifests.units.subjects import CLAIM, POD, Owner, Subject
 from podlaw.server.webhook_lookups import describe_rollout
@@ -20,8 +21,7 @@ _MAX_SUBJECTS: Final = 100
 """The most objects that are checked for a workload: its Pod and the claims."""
 
 
-@dataclass(frozen=True, slots=True)
-class WorkloadChange:
+class WorkloadChange(Record, frozen=True):
     """The subjects of a workload before and after a review."""
 
     subjects: list[Subject]

@@ -4,7 +4,7 @@ import hashlib
 import json
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import cache, cached_property
 from typing import TYPE_CHECKING, Any, Final
 
@@ -16,6 +16,7 @@ from podlaw.audit.rows import RUNNING, RowKind, Tally
 from podlaw.audit.sides import OBJECT_ERRORS, Sides, with_proposed_ranges
 from podlaw.engine import Request, RequestError
 from podlaw.engine.runtime.json_compare import encode_key
+from podlaw.engine.values.records import Record
 from podlaw.evaluation.doubts.injected_sidecars import find_injector_signs
 from podlaw.evaluation.doubts.unknown_requests import UNKNOWN_OVERHEAD
 from podlaw.manifests.json_path import at
@@ -44,8 +45,7 @@ _COUNTED: Final = ("qosClass", "podRequests", AMOUNTS)
 """The conclusions that the rows about one side need."""
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Result:
+class Result(Record, frozen=True, eq=False):
     """The rows about one object, or why it has no answer. Replicas share one result."""
 
     rows: Tally

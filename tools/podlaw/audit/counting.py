@@ -5,7 +5,6 @@ Manifests are left to :mod:`.namespaces`. :class:`.RowKind` says what each kind 
 
 from collections import Counter
 from collections.abc import Container, Iterator, Sequence
-from dataclasses import dataclass
 from itertools import batched
 from typing import Any, Final
 
@@ -16,6 +15,7 @@ from podlaw.audit.objects import Found, found, namespace_of
 from podlaw.audit.rows import RemarkRow, Row, RowKind, Tally, TextRow, TroubledWorkload, error_row, in_cluster
 from podlaw.audit.sides import Sides
 from podlaw.engine.cache import no_garbage
+from podlaw.engine.values.records import Record
 from podlaw.manifests.decoding.decoder import DuplicateKey, ManifestError
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.objects.names import workload_name, workload_title
@@ -29,8 +29,7 @@ _BATCH: Final = 500
 """How many objects are evaluated together."""
 
 
-@dataclass(frozen=True, slots=True)
-class _Pending:
+class _Pending(Record, frozen=True):
     """An object that still has to be evaluated, with the name and the place of the object that it was found in."""
 
     found: Found

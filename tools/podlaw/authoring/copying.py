@@ -5,7 +5,6 @@ definitions, it keeps only the internal ones that it uses, because a later relea
 """
 
 import re
-from dataclasses import dataclass
 from itertools import chain
 from pathlib import Path
 from typing import Final
@@ -21,14 +20,14 @@ from podlaw.engine.syntax.rule_files import MANIFEST, rule_files, shipped_folder
 from podlaw.engine.syntax.rule_tree import Rule, RuleSet
 from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Text, as_items, as_mapping, read
 from podlaw.engine.values.finding_names import short_name
+from podlaw.engine.values.records import Record
 from podlaw.manifests.problems.input_error import InputError
 
 _SCHEMA_LINE: Final = re.compile(rb"\A# yaml-language-server:.*\n")
 """It has a path within podlaw's source."""
 
 
-@dataclass(frozen=True, slots=True)
-class Original:
+class Original(Record, frozen=True):
     """A built-in rule or rule set that a user has asked for."""
 
     policy: str

@@ -1,7 +1,7 @@
 """Searches the vocabulary of a policy and its subpolicies."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from podlaw.authoring.editing.vocabulary_words import Role, Vocabulary, Word
 from podlaw.authoring.vocabulary import public_kinds, public_subpolicies
@@ -9,10 +9,10 @@ from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax import types
 from podlaw.engine.syntax.reader import nearest
 from podlaw.engine.values.own_names import unqualified
+from podlaw.engine.values.records import Record
 
 
-@dataclass(frozen=True, slots=True)
-class WordMatches:
+class WordMatches(Record, frozen=True):
     """The matches, the best first within each policy; without any, ``hint`` may name a similar word."""
 
     matches: dict[str, list[Word]]

@@ -5,7 +5,7 @@ import json
 import sys
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
 import yaml
@@ -21,6 +21,7 @@ from podlaw.cli.output.unchecked import notice_lines
 from podlaw.conformance.case_files.log_lines import describe_missing
 from podlaw.conformance.comparison import Difference as NodeDifference
 from podlaw.engine import Request
+from podlaw.engine.values.records import Record
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.objects.names import counted
 from podlaw.manifests.problems.notices import Notice
@@ -38,8 +39,7 @@ class ChangedAnswer(NamedTuple):
     result: Difference
 
 
-@dataclass(frozen=True, slots=True)
-class Report:
+class Report(Record, frozen=True):
     """The result of comparing two policies."""
 
     changes: list[RuleChange]

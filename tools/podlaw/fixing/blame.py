@@ -15,10 +15,10 @@ A proposal is blamed for one of three reasons, which are checked in this order:
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
 from typing import NamedTuple
 
 from podlaw.analysis.fixes.preferences import FixRules
+from podlaw.engine.values.records import Record
 from podlaw.fixing.dependents import UncheckedDependents
 from podlaw.fixing.guard import FixGuard, Objection
 from podlaw.fixing.harms import Harms, find_harms
@@ -41,8 +41,7 @@ class Review(NamedTuple):
     harms: Harms
 
 
-@dataclass(frozen=True, slots=True)
-class Reviewer:
+class Reviewer(Record, frozen=True):
     """Reviews the trials of the proposals that were made for the run ``before``."""
 
     rules: FixRules

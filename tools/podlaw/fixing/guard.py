@@ -6,7 +6,6 @@ The rules judge the new amounts, and separately the files and lines to change. A
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from fractions import Fraction
 from functools import cache, partial
 from pathlib import Path
@@ -15,6 +14,7 @@ from typing import Any, NamedTuple
 from podlaw.analysis.fixes.amounts import direction
 from podlaw.analysis.fixes.preferences import FixAdvice, FixRules, LimitChange
 from podlaw.engine.values.functions import quantity_of
+from podlaw.engine.values.records import Record
 from podlaw.fixing.dependents import Dependent
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.origins import file_facts
@@ -53,8 +53,7 @@ class Effect(NamedTuple):
     text: str
 
 
-@dataclass(frozen=True, slots=True)
-class Judgement:
+class Judgement(Record, frozen=True):
     """What the rules say about the new amounts of an object."""
 
     objection: str = ""

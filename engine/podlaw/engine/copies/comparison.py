@@ -8,7 +8,6 @@ That gives three :class:`CopiedDeclaration` objects, of which only one has ``edi
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 
 from podlaw.engine.checker.dependencies import find_used_words
 from podlaw.engine.copies.fingerprints import (
@@ -24,10 +23,10 @@ from podlaw.engine.loading.released_copies import is_released, is_released_name
 from podlaw.engine.syntax.internal_words import folder_of
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
 from podlaw.engine.syntax.tables import Table
+from podlaw.engine.values.records import Record
 
 
-@dataclass(frozen=True, slots=True)
-class CopiedDeclaration:
+class CopiedDeclaration(Record, frozen=True):
     """A rule, definition or table that a folder has copied from a policy that it extends."""
 
     name: str

@@ -9,7 +9,6 @@ The *caveats* of this edit are "only for the copied rules and only in Kubernetes
 """
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
 
 from podlaw.engine.copies.comparison import CopiedDeclaration, list_copies
 from podlaw.engine.copies.fingerprints import Declaration
@@ -17,10 +16,10 @@ from podlaw.engine.copies.users import Use, UserIndex
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.tables import Table
 from podlaw.engine.values.minors import covers, in_order
+from podlaw.engine.values.records import Record
 
 
-@dataclass(frozen=True, slots=True)
-class Edit:
+class Edit(Record, frozen=True):
     """An edited declaration, and the Kubernetes versions in which the edit has an effect."""
 
     declaration: CopiedDeclaration

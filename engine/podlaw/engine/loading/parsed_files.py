@@ -3,7 +3,6 @@
 import hashlib
 import json
 from collections.abc import Callable
-from dataclasses import dataclass
 
 from podlaw.engine.errors import PolicyError, Problem
 from podlaw.engine.syntax import schema_errors
@@ -14,12 +13,12 @@ from podlaw.engine.syntax.rule_files import RuleFile
 from podlaw.engine.syntax.rule_parser import read_rule_set
 from podlaw.engine.syntax.rule_tree import RuleSet
 from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Text, as_mapping, plain_value, read
+from podlaw.engine.values.records import Record
 
 SCHEMAS = {"policy.yaml": "policy", "facts.yaml": "facts"}
 
 
-@dataclass(frozen=True, slots=True)
-class ParsedFile:
+class ParsedFile(Record, frozen=True):
     """One parsed file. Which fields are set depends on its type; a file of tests or examples has only ``problems``."""
 
     rule_set: RuleSet | None = None

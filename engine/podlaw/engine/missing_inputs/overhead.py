@@ -10,7 +10,7 @@ Overhead only raises a total, and it is added to a limit only if that limit exis
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Final, NamedTuple
 
 from podlaw.engine.checker.base import coerce
@@ -22,6 +22,7 @@ from podlaw.engine.checker.reachability import MIRRORED, OPPOSITES, named
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.types import BOOL, NUMBER
+from podlaw.engine.values.records import Record
 
 # The sections of missing-values.json.
 _LIMITS: Final = "limits with overhead"
@@ -41,8 +42,7 @@ class _Comparison(NamedTuple):
         return self.operator in ("<", "<=") or (self.operator == "=" and is_zero(self.bound))
 
 
-@dataclass(frozen=True, slots=True)
-class Totals:
+class Totals(Record, frozen=True):
     """Recognises tests of totals."""
 
     checker: Checker

@@ -11,7 +11,7 @@ A rule reads this as ``maxCpu["shop"]``. If ``gives`` maps several names to type
 """
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any
 
 from podlaw.engine.errors import Place
@@ -22,6 +22,7 @@ from podlaw.engine.syntax.types import BOOL, INT64, NOTHING, QUANTITIES, QUANTIT
 from podlaw.engine.syntax.yaml_nodes import Mapping as YamlMapping
 from podlaw.engine.syntax.yaml_nodes import Node, Sequence, Text, as_mapping, as_text, as_texts, plain_value
 from podlaw.engine.values.quantity import try_parse
+from podlaw.engine.values.records import Record
 
 WRITTEN = {
     TEXT: "a text",
@@ -35,8 +36,7 @@ WRITTEN = {
 _CONTENT = "rows", "otherwise"
 
 
-@dataclass(frozen=True, slots=True)
-class Table:
+class Table(Record, frozen=True):
     """A table: the names of its keys, the type of its values, its rows, and the default for missing keys.
 
     ``otherwise`` is None if there is no default. A table with ``columns`` has no values itself: each column is a table

@@ -2,13 +2,13 @@
 
 import json
 from collections.abc import Mapping
-from dataclasses import dataclass
 from typing import Any, Final
 
 from google.protobuf import json_format
 
 from podlaw.analysis.orders import RANDOM_ORDER
 from podlaw.engine import Verdict
+from podlaw.engine.values.records import Record
 from podlaw.evaluation.doubts.injected_sidecars import INJECTED
 from podlaw.evaluation.doubts.lost_reads import LOST_FIELD
 from podlaw.evaluation.doubts.older_kubelet import OLDER_KUBELET
@@ -35,8 +35,7 @@ _NOT_FROM_RULES: Final = (
 """The warnings that the service adds to a verdict."""
 
 
-@dataclass(frozen=True, slots=True)
-class Message:
+class Message(Record, frozen=True):
     """The verdict of a server, with the attributes of a verdict from this process."""
 
     is_rejected: bool

@@ -8,7 +8,7 @@ A request is of one of three kinds:
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.analysis.handover import for_question
@@ -17,6 +17,7 @@ from podlaw.cases.logs.policy_cache import PolicyCache
 from podlaw.cases.masking import ANY_VALUE, Masking
 from podlaw.engine import EvaluationFault, Policy, Request, RequestError, UnsupportedRequest
 from podlaw.engine.inspection import inputs_needed
+from podlaw.engine.values.records import Record
 from podlaw.engine.verdict import UNKNOWN_VARIABLE
 from podlaw.evaluation.call import evaluate
 from podlaw.evaluation.doubts.injected_sidecars import find_injector_signs
@@ -32,8 +33,7 @@ _UNUSED_INPUTS: Final = {"ranking": _UNUSED_FOR_EVICTION, "localStorage": (*_UNU
 """The inputs that a case leaves out, by question. The Pod of the request is already among the node's Pods."""
 
 
-@dataclass(frozen=True, slots=True)
-class LoggedRequest:
+class LoggedRequest(Record, frozen=True):
     """A request with its response, and with the unmasked inputs that the rules got for it."""
 
     api_request: pb.EvaluateRequest

@@ -7,7 +7,7 @@ possible.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 from itertools import chain, combinations, islice, product, zip_longest
 from typing import Any, Final
@@ -22,6 +22,7 @@ from podlaw.authoring.diff.search_space import build_search_space
 from podlaw.authoring.diff.seeds import copy_between_resources, lengthen_lists, list_seeds, transplant_elements
 from podlaw.engine.policy import Policy
 from podlaw.engine.values.quantity import parse
+from podlaw.engine.values.records import Record
 from podlaw.engine.verdict import Outcome, Request
 
 MAX_REQUESTS: Final = 1000
@@ -36,16 +37,14 @@ MAX_PREFERRED: Final = 300
 """How many more requests are tried after the first counter-example, to find a clearer one."""
 
 
-@dataclass(frozen=True, slots=True)
-class Counterexample:
+class Counterexample(Record, frozen=True):
     """A request that a change answers differently, as small as possible, and how."""
 
     request: Request
     difference: Difference
 
 
-@dataclass(frozen=True, slots=True)
-class Searched:
+class Searched(Record, frozen=True):
     """A change of rules with the counter-example, if one was found, and the number of requests tried."""
 
     change: RuleChange

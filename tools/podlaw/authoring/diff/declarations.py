@@ -4,7 +4,7 @@ Each has the name under which it is printed, such as ``limit-range/maximum`` or 
 """
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from podlaw.authoring.diff.declaration_text import (
     format_definition,
@@ -19,10 +19,10 @@ from podlaw.engine.errors import Place
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.rule_tree import RuleSet, Source, definitions_in
 from podlaw.engine.values.own_names import is_generated
+from podlaw.engine.values.records import Record
 
 
-@dataclass(frozen=True, slots=True)
-class Declaration:
+class Declaration(Record, frozen=True):
     """A rule, or something that rules share: its place, and the lines that show it."""
 
     place: Place

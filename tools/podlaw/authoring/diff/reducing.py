@@ -1,9 +1,9 @@
 """Delta debugging: makes a JSON value as small as possible while a condition holds."""
 
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
 from typing import Any, Final
 
+from podlaw.engine.values.records import Record
 from podlaw.manifests import json_path
 
 Path = tuple[str | int, ...]
@@ -31,8 +31,7 @@ def reduced(
     return value
 
 
-@dataclass(frozen=True, slots=True)
-class _Reducer:
+class _Reducer(Record, frozen=True):
     condition: Condition
     twins: Mapping[str, str]
     shortens_texts: bool

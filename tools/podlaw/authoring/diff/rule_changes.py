@@ -6,7 +6,7 @@ The first rule is a change of its own, so the change of the definition lists onl
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from podlaw.authoring.diff.copied_declarations import describe_edit_caveats, index_declarations, is_as_shipped
 from podlaw.authoring.diff.declarations import Declaration
@@ -14,10 +14,10 @@ from podlaw.engine.checker.dependencies import DefinitionIndex, words_in
 from podlaw.engine.errors import Place
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.rule_tree import RuleSet, definitions_in
+from podlaw.engine.values.records import Record
 
 
-@dataclass(frozen=True, slots=True)
-class RuleChange:
+class RuleChange(Record, frozen=True):
     """A declaration that differs. ``before`` and ``now`` are its lines in the two policies."""
 
     name: str
@@ -32,8 +32,7 @@ class RuleChange:
     """What the lines do not show about a copied file, such as "only in Kubernetes 1.38"."""
 
 
-@dataclass(frozen=True, slots=True)
-class _Difference:
+class _Difference(Record, frozen=True):
     """The two versions of a declaration. One is None if only the other policy has it."""
 
     name: str

@@ -6,7 +6,7 @@ Suppose that ``container.limits["memory"] > 2Gi`` becomes ``container.limits["me
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
 from podlaw.authoring.diff.request_values import parse_amounts, quantity
@@ -24,6 +24,7 @@ from podlaw.engine.syntax.tables import Table
 from podlaw.engine.syntax.yaml_nodes import plain_value
 from podlaw.engine.values.own_names import field_as_written
 from podlaw.engine.values.quantity import Quantity
+from podlaw.engine.values.records import Record
 
 _IGNORED_FIELDS: Final = ("examples", "explain", "message")
 """The fields of a rule that do not decide when it applies."""
@@ -53,8 +54,7 @@ class Condition(NamedTuple):
     value: str
 
 
-@dataclass(frozen=True, slots=True)
-class SearchSpace:
+class SearchSpace(Record, frozen=True):
     """What is worth trying for one change. It comes from both the old and the new version of the rules."""
 
     fact_schema: FactSchema
@@ -88,8 +88,7 @@ class SearchSpace:
     """Whether the two versions differ in nothing but messages and explanations, so that no outcome can differ."""
 
 
-@dataclass(frozen=True, slots=True)
-class _RuleVersion:
+class _RuleVersion(Record, frozen=True):
     """The changed rules as one policy has them, with the definitions and tables that they use."""
 
     seed_rules: list[Source]

@@ -6,10 +6,10 @@ A marker is put at the cursor, the text is repaired until it parses, and the mar
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
 from typing import Final
 
 from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Sequence, Text, read
+from podlaw.engine.values.records import Record
 
 MARK: Final = "podlawCursor"
 """A name that is put in the place of the word under the cursor, to find that place again in the parsed text."""
@@ -21,8 +21,7 @@ _MAX_CLOSERS: Final = 20
 _MAX_REPAIRS: Final = 4
 
 
-@dataclass(frozen=True, slots=True)
-class EditorCursor:
+class EditorCursor(Record, frozen=True):
     """A place in a file: the steps from the top to a key or a scalar, and the mappings on the way.
 
     ``text`` is that key or scalar, with :data:`MARK` in it. The step into a list is None; a key itself is not a step.

@@ -1,7 +1,7 @@
 """The words that fit at a place of a rule file: for completion, and to look up the word that is there."""
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.authoring.editing.cursor import MARK, EditorCursor, cursor_at, word_span
@@ -18,6 +18,7 @@ from podlaw.engine.syntax.rule_tree import definitions_in
 from podlaw.engine.syntax.schema_errors import schema_named
 from podlaw.engine.values.minors import in_order
 from podlaw.engine.values.own_names import unqualified
+from podlaw.engine.values.records import Record
 
 _Schema = dict[str, Any]
 _NAME: Final = "[A-Za-z0-9]+"
@@ -26,8 +27,7 @@ _PATTERNS: Final = {Role.KEY: r"(?:(?<=[A-Za-z]) (?=[a-z])|\w|(?<=\w)[-/])+", Ro
 _TYPE_WORDS: Final = ("optional", "list of", "map of", *types.BASIC)
 
 
-@dataclass(frozen=True, slots=True)
-class Suggestion:
+class Suggestion(Record, frozen=True):
     """A word, and the columns (from 0) of the text that it would replace."""
 
     word: Word

@@ -6,7 +6,7 @@ the webhook sees no nodes, so a rule that reads one has no effect there.
 
 import textwrap
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Final
 
 from podlaw.engine import Policy, Problem
@@ -18,6 +18,7 @@ from podlaw.engine.replacement_checks import list_replacements
 from podlaw.engine.simulations import replaced_names
 from podlaw.engine.syntax.effects import Fill
 from podlaw.engine.syntax.rule_tree import Source
+from podlaw.engine.values.records import Record
 
 FILES, SERVICE, WEBHOOK, AUDIT = POINTS = ("files", "service", "webhook", "audit")
 
@@ -34,8 +35,7 @@ _OBJECTS: Final = {"pod": "oldPod", "persistentVolumeClaim": "oldPersistentVolum
 _COLUMNS: Final = 80
 
 
-@dataclass(frozen=True, slots=True)
-class Enforcement:
+class Enforcement(Record, frozen=True):
     """Where a rule takes effect, and a remark on that; without a point, the remark says why."""
 
     name: str

@@ -6,7 +6,6 @@ The advice is the whole condition again, with a test for such a container in fro
 """
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
 from typing import Final, NamedTuple
 
 from podlaw.engine import Problem
@@ -20,6 +19,7 @@ from podlaw.engine.checker.terms import Term
 from podlaw.engine.syntax.effects import Deny
 from podlaw.engine.syntax.expression_tree import Tree, bare_names, expressions
 from podlaw.engine.syntax.types import QUANTITY
+from podlaw.engine.values.records import Record
 
 _VERBS: Final = {"deny": "reject", "warn": "warn about"}
 _CALCULATIONS: Final = ("otherwise", "call", "binary", "index")
@@ -42,8 +42,7 @@ class _Cap(NamedTuple):
     bound: Term
 
 
-@dataclass(frozen=True, slots=True)
-class SkippedLimits:
+class SkippedLimits(Record, frozen=True):
     """Searches one rule. ``terms`` are all its terms, and ``expand`` looks into the definitions of its author."""
 
     rule: CheckedRule

@@ -8,7 +8,6 @@ not enough that a rule reads only such fields: its conditions must also fail for
 """
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 from typing import Final
 
 from podlaw.engine.checker.checked_rules import CheckedRule
@@ -18,6 +17,7 @@ from podlaw.engine.checker.named_values import write_out
 from podlaw.engine.checker.reachability import named
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.syntax.api_fields import read_api_file
+from podlaw.engine.values.records import Record
 
 _TRUE_WITHOUT_A_VALUE: Final = ("absent", "empty", "!=", "<", "<=", "every", "no")
 """The tests, comparisons and quantifiers that usually hold if their value is absent, or has an empty fallback."""
@@ -36,8 +36,7 @@ def find_harmless_sources(roots: Iterable[Term], rule: CheckedRule | None, check
                 yield named(loop.source)
 
 
-@dataclass(frozen=True, slots=True)
-class _OtherVolume:
+class _OtherVolume(Record, frozen=True):
     """A loop's variable, while it is a volume without the fields that the cluster never adds, such as `emptyDir`."""
 
     slot: str

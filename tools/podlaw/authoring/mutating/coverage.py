@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from dataclasses import astuple, dataclass
+from dataclasses import astuple
 
 from podlaw.authoring.mutating.observer import Observer
 from podlaw.authoring.mutating.probes import RuleKey, site_of
@@ -17,10 +17,10 @@ from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.exceptions import build_time_condition
 from podlaw.engine.syntax.expression_tree import expressions
+from podlaw.engine.values.records import Record
 
 
-@dataclass(frozen=True, slots=True)
-class Uncovered:
+class Uncovered(Record, frozen=True):
     """Something that no test covered: its place, its type (``rule``, ``case``, ``comparison``), and what is missing."""
 
     place: Place
@@ -28,8 +28,7 @@ class Uncovered:
     description: str
 
 
-@dataclass(frozen=True, slots=True)
-class Coverage:
+class Coverage(Record, frozen=True):
     """The covered and total numbers of rules, cases and comparison outcomes, and everything uncovered."""
 
     rules: tuple[int, int]

@@ -10,7 +10,7 @@ fields such as ``requests`` and ``limits``. Explanatory texts stay unchanged.
 
 import re
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass, fields, is_dataclass, replace
+from dataclasses import fields, is_dataclass, replace
 from itertools import pairwise
 from typing import Any, Final
 
@@ -19,6 +19,7 @@ from podlaw.engine.syntax.effects import Conclude
 from podlaw.engine.syntax.expression_tree import Tree, bare_names, expressions
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.rule_tree import Binding, Definition, Rule
+from podlaw.engine.values.records import Record
 
 FLIPPED: Final = {"<": "<=", "<=": "<", ">": ">=", ">=": ">", "=": "!=", "!=": "="}
 """What each comparison becomes: one that gives the other result if both sides are equal."""
@@ -42,8 +43,7 @@ Neighbours = Mapping[tuple[Place, str], tuple[str, ...]]
 """For each amount that is read, by place and text: similar fields or definitions declared next to it."""
 
 
-@dataclass(frozen=True, slots=True)
-class Variation:
+class Variation(Record, frozen=True):
     """One change. ``change`` describes it for the author, and ``becomes`` is the changed copy of what was varied."""
 
     kind: str

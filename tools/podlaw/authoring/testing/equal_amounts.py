@@ -4,7 +4,6 @@ Results are compared as text. So if an author expects ``0.5`` and the result has
 author's spelling. The types of the facts say what is a quantity: a label with the value ``500m`` stays as it is.
 """
 
-from dataclasses import dataclass
 from typing import Any
 
 from podlaw.authoring.testing.example_paths import found_at, resolve_path
@@ -12,11 +11,11 @@ from podlaw.engine.syntax.facts import FactSchema, Input
 from podlaw.engine.syntax.types import QUANTITIES, QUANTITY, Type
 from podlaw.engine.values.own_names import resolved
 from podlaw.engine.values.quantity import try_parse
+from podlaw.engine.values.records import Record
 from podlaw.engine.verdict import Verdict
 
 
-@dataclass(frozen=True, slots=True)
-class ActualValues:
+class ActualValues(Record, frozen=True):
     """Reads values from a verdict, and spells each quantity like the expected one if the two are equal."""
 
     fact_schema: FactSchema

@@ -6,7 +6,6 @@ writes; and so on for that rule. Rules are identified by their position in the p
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator
-from dataclasses import dataclass
 from functools import cache
 
 from podlaw.authoring.testing.example_inputs import default_operation
@@ -20,6 +19,7 @@ from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
 from podlaw.engine.values.finding_names import NOT_CHECKED
 from podlaw.engine.values.minors import covers
 from podlaw.engine.values.own_names import qualified
+from podlaw.engine.values.records import Record
 
 OF_ITS_RULE = ("denies", "warns", "silent", "refuses")
 """Expectations about the example's own rule alone; other rules can affect all other expectations."""
@@ -28,8 +28,7 @@ Names = frozenset[tuple[str, str]]
 """What rules read or write, such as ``("input", "pod")`` or ``("conclusions", "qosClass")``."""
 
 
-@dataclass(frozen=True, slots=True)
-class _Rule:
+class _Rule(Record, frozen=True):
     """A rule, what it reads or writes, and the version ranges of the rule and of the definitions it uses."""
 
     source: Source

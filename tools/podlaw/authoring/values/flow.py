@@ -29,6 +29,7 @@ from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
 from podlaw.engine.syntax.yaml_nodes import Node, Sequence, Text
 from podlaw.engine.values.own_names import field_as_written
 from podlaw.engine.values.quantity import Quantity, QuantityError, parse
+from podlaw.engine.values.records import Record
 
 _SAME_TEXTS = frozenset(("sorted", "distinct", "item", "before"))
 """The functions that return texts of their first argument."""
@@ -40,8 +41,7 @@ _SMALLEST_PREFIX = 1000
 """Dividing by this or more may convert an amount to another unit, such as bytes to kilobytes."""
 
 
-@dataclass(frozen=True, slots=True)
-class WrittenText:
+class WrittenText(Record, frozen=True):
     """A text in a rule file."""
 
     text: str
@@ -57,8 +57,7 @@ class WrittenText:
         return self.row_keys is not None
 
 
-@dataclass(frozen=True, slots=True)
-class WrittenAmount:
+class WrittenAmount(Record, frozen=True):
     """An amount in a rule file."""
 
     amount: Quantity
@@ -79,8 +78,7 @@ class Cells(NamedTuple):
     key_index: int | None = None
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class FlowValue:
+class FlowValue(Record, frozen=True, eq=False):
     """What is known about a value, or about the elements of a list or map.
 
     An expression fills only the fields for its kind of value:

@@ -1,7 +1,6 @@
 """What the text about a node needs beside the typed report."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any, Final, NamedTuple
 
@@ -11,6 +10,7 @@ from podlaw.cli.nodes.conclusions import NodeStatus
 from podlaw.cli.nodes.past_pressure import PressureEviction, find_pressure_evictions, time_between
 from podlaw.diagnosis.symptoms import oom_kills
 from podlaw.diagnosis.usage import workload_of
+from podlaw.engine.values.records import Record
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.objects.names import full_name
 from podlaw.messages.responses.verdict import conclusions_json
@@ -33,8 +33,7 @@ class OomKill(NamedTuple):
     """From the kill to the statistics; 0 if either time is unknown."""
 
 
-@dataclass(frozen=True, slots=True)
-class Details:
+class Details(Record, frozen=True):
     """The facts about a node that ``NodeReport`` has no field for. Pods are named as NAMESPACE/NAME."""
 
     status: NodeStatus

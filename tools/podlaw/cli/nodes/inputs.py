@@ -5,12 +5,12 @@
 
 import argparse
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from typing import Any, Final
 
 from podlaw.cli.nodes.files import NodeFiles, NodeSources
 from podlaw.cli.options import LAYOUTS
 from podlaw.engine import Policy
+from podlaw.engine.values.records import Record
 from podlaw.manifests.files.kubelet_files import needs_thresholds
 from podlaw.manifests.problems.input_error import InputError
 from podlaw.manifests.units.contents import Documents
@@ -23,8 +23,7 @@ _HOW_TO_ADD: Final = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class NodeInputs:
+class NodeInputs(Record, frozen=True):
     """Everything that was read for one run."""
 
     state: dict[str, Any]

@@ -1,11 +1,11 @@
 """Puts the answer about a new Pod on a node into the words of ``podlaw node``."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import Any
 
 from google.protobuf.json_format import MessageToDict
 
+from podlaw.engine.values.records import Record
 from podlaw.messages.responses.findings import labelled
 from podlaw.messages.responses.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, remark_on_other_signals, unknown_to_report
 from podlaw.messages.responses.topics import is_node_note
@@ -16,8 +16,7 @@ from podlaw.workloads.placing.left_out import describe_left_out
 from podlaw.workloads.placing.node_room import TOGETHER
 
 
-@dataclass(frozen=True, slots=True)
-class NewPod:
+class NewPod(Record, frozen=True):
     """The answer about a new Pod. ``outcome`` continues "the Pod ...", and ``status`` is the exit status for it."""
 
     title: str

@@ -1,12 +1,12 @@
 """Runs ``--fix`` on the text of the page's editor, which stays in memory."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
 from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.cli.fixing import DraftEvaluator
+from podlaw.engine.values.records import Record
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.plans import FixPlanner
 from podlaw.fixing.proposals import NoProposal, proposal_for, with_proposals
@@ -23,8 +23,7 @@ _FILE: Final = Path("/podlaw-ui/manifests")
 """The path of the text. It is in no real folder, whose other files would count as evidence about the text."""
 
 
-@dataclass(frozen=True, slots=True)
-class Fix:
+class Fix(Record, frozen=True):
     """What can be done about a rejected object."""
 
     text: str = ""

@@ -5,7 +5,6 @@ import json
 import os
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator
-from dataclasses import dataclass
 from importlib.resources import files
 from pathlib import Path
 from typing import Any, BinaryIO, Final
@@ -20,6 +19,7 @@ from podlaw.conformance.case_files.mask_repairs import repair_logged, with_quota
 from podlaw.conformance.case_files.tags import tags_of
 from podlaw.engine.cache import no_garbage
 from podlaw.engine.syntax.yaml_reader import Limits
+from podlaw.engine.values.records import Record
 from podlaw.manifests.decoding import scalars
 from podlaw.manifests.decoding.decoder import ManifestError, decode
 from podlaw.manifests.files.compressed_files import COMPRESSIONS, read_lines
@@ -55,8 +55,7 @@ _KUBECTL_PREFIX: Final = re.compile(rb"\A(\[pod/\S+\] )?(\d{4}-\d\d-\d\dT\S+ )?"
 """What ``kubectl logs`` puts before each line with ``--prefix`` or ``--all-pods``, and with ``--timestamps``."""
 
 
-@dataclass(frozen=True, slots=True)
-class Case:
+class Case(Record, frozen=True):
     """One recorded case: its input, Kubernetes version and expected answers, and its file and line.
 
     A case from a decision log also has the time of the answer, and the digest of the ``policy`` that gave it.
@@ -93,8 +92,7 @@ class Case:
         return f"{operation}/{subresource}" if subresource else operation
 
 
-@dataclass(frozen=True, slots=True)
-class Corpus:
+class Corpus(Record, frozen=True):
     """The ids of the cases in some files, and whether these are exactly the shipped ones.
 
     ``digest`` is the SHA-256 of what ``sha256sum`` prints for the decompressed files, in the order of their names.

@@ -1,17 +1,16 @@
 """Reads the profiles: named parts of the shipped cases, each with its facets and the rules that specify it."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from importlib.resources import files
 from typing import Any, Final
 
 import yaml
 
 from podlaw.conformance.case_files.format import Case
+from podlaw.engine.values.records import Record
 
 
-@dataclass(frozen=True, slots=True)
-class Profile:
+class Profile(Record, frozen=True):
     """One profile.
 
     ``facets_by_prefix`` has the facets to compare by the beginning of a case's id. ``rules`` has pairs of a rule file

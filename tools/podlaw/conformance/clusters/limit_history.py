@@ -5,7 +5,6 @@ import re
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterable
-from dataclasses import dataclass
 from enum import Enum, auto
 from functools import cache
 from operator import attrgetter
@@ -13,6 +12,7 @@ from typing import Any, Final
 
 from podlaw.conformance.clusters.ambiguity import NotComparableError
 from podlaw.conformance.clusters.audit_events import Event
+from podlaw.engine.values.records import Record
 from podlaw.manifests.json_path import at, text_at
 
 KINDS: Final = {"limitranges": "LimitRange", "resourcequotas": "ResourceQuota", "runtimeclasses": "RuntimeClass"}
@@ -36,8 +36,7 @@ class _Action(Enum):
     UNKNOWN = auto()  # something was written, but the log lacks the result
 
 
-@dataclass(frozen=True, slots=True)
-class _Change:
+class _Change(Record, frozen=True):
     """An action that took effect at some moment between ``begin`` and ``end``."""
 
     begin: float

@@ -7,10 +7,10 @@ one shows nothing, so it is uncertain if the log has a matching policy, or unexp
 import math
 from collections import defaultdict
 from collections.abc import Iterable
-from dataclasses import dataclass
 from typing import Any, Final, NamedTuple
 
 from podlaw.conformance.clusters.audit_events import Event
+from podlaw.engine.values.records import Record
 from podlaw.manifests.json_path import at, items_at, text_at
 
 POLICY: Final = "MutatingAdmissionPolicy"
@@ -26,8 +26,7 @@ _UNTOUCHED_FIELDS: Final = ("runtimeClassName", "activeDeadlineSeconds")
 """Fields of a Pod that answers depend on, and that no built-in plugin sets."""
 
 
-@dataclass(frozen=True, slots=True)
-class _Version:
+class _Version(Record, frozen=True):
     """A policy as the log shows it at one moment."""
 
     policy: Any

@@ -1,7 +1,7 @@
 """The table of the fields that ``cases replay --server`` compares, and how two responses differ in each of them."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from enum import Enum
 from operator import attrgetter
 from typing import Any, Final
@@ -14,6 +14,7 @@ from podlaw.cases.answering.whole_call import EVICTION_ORDER
 from podlaw.conformance.case_files.field_selectors import DECISION_PARTS
 from podlaw.conformance.comparison import ABSENT, Difference, differing_paths
 from podlaw.conformance.servers.returned_objects import object_field, written_like
+from podlaw.engine.values.records import Record
 from podlaw.messages.requests.facets import DECISION, NODE_REPORT, ON_NODE, wanted
 from podlaw.messages.responses.outcome import rejections_among
 from podlaw.v1 import policy_pb2 as pb
@@ -43,8 +44,7 @@ class ExpectedFrom(Enum):
         return f"{found.place} is {found.answered}, but {self.value} {found.recorded}"
 
 
-@dataclass(frozen=True, slots=True)
-class Field:
+class Field(Record, frozen=True):
     """A field of a response. It is judged if the call has its ``facet``, and one of its ``parts`` is compared.
 
     Every repeated call must agree with the server's first response. For a shipped case, that response is also compared
