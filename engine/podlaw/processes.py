@@ -6,17 +6,17 @@ from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future, ProcessPoolExecutor
 from concurrent.futures.process import BrokenProcessPool
 from contextlib import contextmanager
+from dataclasses import dataclass
 from multiprocessing import active_children, get_context, parent_process
 from signal import SIG_BLOCK, SIG_DFL, SIG_SETMASK, SIGINT, SIGTERM, pthread_sigmask, signal
 from threading import Thread
 from typing import Final
 
-from podlaw.engine.values.records import Record
-
 _KILLED: Final = "a process was killed, perhaps because it ran out of RAM: try again with fewer --processes"
 
 
-class ProcessPool(Record, frozen=True):
+@dataclass(frozen=True, slots=True)
+class ProcessPool:
     """Worker processes that end with this one, and whose death is an error.
 
     Each calls ``initializer`` first. ``ahead`` is how many tasks per process are handed out before a result is awaited.
