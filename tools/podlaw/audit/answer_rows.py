@@ -10,8 +10,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple
 
+from podlaw.audit.question import Question
 from podlaw.audit.rows import ClassRow, FindingRow, RemarkRow, RequestsRow, Row, RowKind, Tally, TextRow, in_cluster
-from podlaw.audit.sides import Sides
 from podlaw.engine.values.quantity import parse
 from podlaw.messages.responses.findings import labelled
 from podlaw.v1 import policy_pb2 as pb
@@ -53,12 +53,12 @@ class _Difference(NamedTuple):
     text: str
 
 
-def count_rows(label: Label, change: Change, sides: Sides) -> Tally:
+def count_rows(label: Label, change: Change, question: Question) -> Tally:
     """Return the rows about an object that has no error."""
     tally: Tally = Counter([TextRow(RowKind.ANSWERED, change.new.subject.kind), *doubt_rows(label, change)])
-    _add_requests(tally, label, sides.answers_in(change))
-    if sides.is_comparison:
-        tally.update(_difference_rows(label, change, sides))
+    _add_requests(tally, label, question.answers_in(change))
+    if question.is_comparison:
+        tally.update(_difference_rows(label, change, question))
     else:
         tally.update(_warning_rows(label, change.new))
         tally.update(_rejection_rows(label, change))
@@ -78,19 +78,19 @@ def is_own(finding: str, answer: Answer) -> bool:
     return finding not in answer.shared_findings and finding not in SAVED
 
 
-def find_error(change: Change, sides: Sides) -> str:
+def find_error(change: Change, question: Question) -> str:
     """Return why some side has no answer; "" if all have one."""
-    for answer in sides.answers_in(change):
-        if errors := answer.error_texts or answer.undecided_errors(uses_details=sides.is_comparison):
+    for answer in question.answers_in(change):
+        if errors := answer.error_texts or answer.undecided_errors(uses_details=question.is_comparison):
             return "; ".join(errors)
     return ""
 
 
-def needs_trace(change: Change, sides: Sides) -> bool:
+def needs_trace(change: Change, question: Question) -> bool:
     """Whether two sides differ, and only a trace can tell which rule is the cause. Tracing is slow."""
-    if not sides.is_comparison:
+    if not question.is_comparison:
         return False
-    old_side, new_side = sides.question.sides
+    old_side, new_side = question.sides
     differences = _list_differences(change)
     names_rule = any(difference.rule for difference in differences)
     return bool(differences) and (old_side.kubernetes != new_side.kubernetes or not names_rule)
@@ -120,9 +120,9 @@ def _rejection_rows(label: Label, change: Change, cause: str = "") -> Iterator[R
     return label.rows(RowKind.REJECTED, reported or own, cause)
 
 
-def _difference_rows(label: Label, change: Change, sides: Sides) -> Iterator[Row]:
+def _difference_rows(label: Label, change: Change, question: Question) -> Iterator[Row]:
     """Yield what differs between two sides. Another outcome says enough."""
-    traced = change.comparison.cause if needs_trace(change, sides) else None
+    traced = change.comparison.cause if needs_trace(change, question) else None
     cause = traced.finding if traced else ""
 
     if change.new_rejections:
@@ -134,7 +134,7 @@ def _difference_rows(label: Label, change: Change, sides: Sides) -> Iterator[Row
         yield from label.rows(RowKind.NEWLY_ADMITTED, change.old.refusals[:1], cause)
         return
 
-    declared = sides.last_policy.outline.fact_schema.conclusions
+    declared = question.last_policy.outline.fact_schema.conclusions
     for changed in change.comparison.changes:
         is_class = changed.kind == "conclusion" and changed.name in declared and declared[changed.name].words
         if is_class and changed.before and changed.after:  # one of a few words, such as the QoS class

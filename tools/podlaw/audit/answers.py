@@ -11,9 +11,8 @@ from typing import TYPE_CHECKING, Any, Final
 from podlaw.audit.answer_rows import Label, count_rows, find_error, needs_trace
 from podlaw.audit.decoding import TOO_DEEP
 from podlaw.audit.objects import Found
-from podlaw.audit.question import Side
+from podlaw.audit.question import OBJECT_ERRORS, Question, Side, with_proposed_ranges
 from podlaw.audit.rows import RUNNING, RowKind, Tally
-from podlaw.audit.sides import OBJECT_ERRORS, Sides, with_proposed_ranges
 from podlaw.engine import Request, RequestError
 from podlaw.engine.runtime.json_compare import encode_key
 from podlaw.engine.values.records import Record
@@ -57,8 +56,8 @@ class Result(Record, frozen=True, eq=False):
 class Answers:
     """Evaluates objects on all sides. Most Pods of a fleet are replicas, so each distinct one is evaluated once."""
 
-    def __init__(self, sides: Sides) -> None:
-        self.sides = sides
+    def __init__(self, question: Question) -> None:
+        self.question = question
         self._keys: dict[bytes, bytes] = {}
         """The key of the result of each object, by the digest of that object."""
         self._results: dict[bytes, Result] = {}
@@ -100,8 +99,8 @@ class Answers:
         # The other inputs follow from the Pod. None stands for each, so that the rules which need them count.
         others = self._find_namespace(pod.cluster, pod.namespace).state.inputs_for(pod.subject)
         inputs = dict.fromkeys((*others, "time")) | {"pod": pod.value, "owner": others.get("owner")}
-        for side in self.sides.question.sides:
-            policy, kubernetes = self.sides.policy(side), self.sides.version(side, pod.cluster)
+        for side in self.question.sides:
+            policy, kubernetes = self.question.policy(side), self.question.version(side, pod.cluster)
             try:
                 relevant = policy.relevant(Request(inputs, kubernetes))
             except RequestError:  # the answer about the Pod reports it
@@ -115,32 +114,32 @@ class Answers:
         """Yield the result of each object. All are from one namespace, and all or none are logged."""
         for stored, first_change in zip(objects, self._ask_sides(objects), strict=True):
             found, change = self._undo_resize(stored, first_change)
-            if error := find_error(change, self.sides):
+            if error := find_error(change, self.question):
                 yield Result(Counter(), error)
                 continue
-            if needs_trace(change, self.sides):
+            if needs_trace(change, self.question):
                 (change,) = self._ask_sides([found], with_trace=True)
 
-            rows = count_rows(Label(RUNNING, found.workload, found.namespace, found.cluster), change, self.sides)
+            rows = count_rows(Label(RUNNING, found.workload, found.namespace, found.cluster), change, self.question)
             if not found.is_logged and not change.new.reason:
                 rows[RowKind.IN_NAMESPACE, found.cluster, found.namespace, RUNNING] = 1
             takes_quota = found.kind == POD and change.new.quotas and not found.is_logged
-            answers = self.sides.answers_in(change) if takes_quota else []
+            answers = self.question.answers_in(change) if takes_quota else []
             usages = (read_quota_usage(answer.verdict or pb.Verdict()) for answer in answers)
             yield Result(rows, quota_usage=tuple(map(json.dumps, usages)))
 
     def _undo_resize(self, pod: Found, change: Change) -> tuple[Found, Change]:
         """Keep the old defaults of a resized Pod that needs them: a new Pod does not have the resized request."""
-        now = self.sides.answers_in(change)[0]
+        now = self.question.answers_in(change)[0]
         if not (pod.may_be_resized and now.refused and now.limit_ranges):
             return pod, change
-        resized = pod._replace(value=keep_defaults(pod.value, self.sides.policy(self.sides.question.sides[0])))
+        resized = pod._replace(value=keep_defaults(pod.value, self.question.policy(self.question.sides[0])))
         (with_defaults,) = self._ask_sides([resized])
-        return (pod, change) if self.sides.answers_in(with_defaults)[0].refused else (resized, with_defaults)
+        return (pod, change) if self.question.answers_in(with_defaults)[0].refused else (resized, with_defaults)
 
     def _ask_sides(self, objects: Sequence[Found], *, with_trace: bool = False) -> list[Change]:
         cluster, name = objects[0].cluster, objects[0].namespace
-        namespace, sides = self._find_namespace(cluster, name), self.sides.question.sides
+        namespace, sides = self._find_namespace(cluster, name), self.question.sides
         if objects[0].is_logged:
             by_object = [self._logged_calls.ask_sides(found, namespace, with_trace=with_trace) for found in objects]
             by_side = list(map(list, zip(*by_object, strict=True)))
@@ -150,14 +149,14 @@ class Answers:
         marked = []
         for side, answers in zip(sides, by_side, strict=True):
             doubted = [self._name_doubt(answer, cluster) for answer in answers]
-            marked.append(mark_failures(doubted, namespace, self.sides.policy(side).has_rejecting_house_rules))
-        return list(map(Change if self.sides.is_comparison else Change.first, *marked, strict=True))
+            marked.append(mark_failures(doubted, namespace, self.question.policy(side).has_rejecting_house_rules))
+        return list(map(Change if self.question.is_comparison else Change.first, *marked, strict=True))
 
     def _ask_about_replacements(self, side: Side, objects: Sequence[Found], *, with_trace: bool) -> list[Answer]:
         """Return the answers about what replaces existing objects: it lacks what admission once added."""
         cluster, name = objects[0].cluster, objects[0].namespace
-        policy, options = self.sides.policy(side), self.sides.options(side, cluster, with_trace=with_trace)
-        if not self.sides.is_comparison:
+        policy, options = self.question.policy(side), self.question.options(side, cluster, with_trace=with_trace)
+        if not self.question.is_comparison:
             options.facets.extend(facet for facet in _COUNTED if facet in policy.conclusions)
         namespace = self._find_namespace(cluster, name)
         state = with_proposed_ranges(namespace.state, side, [name])
@@ -171,7 +170,7 @@ class Answers:
             subjects.append(Subject(found.kind, value, str(number), name))  # only its place tells it from a replica
 
         def evaluate(sent: Documents) -> Iterator[Answer]:
-            return single_answers(sent, options, self.sides.client(side).ask)
+            return single_answers(sent, options, self.question.client(side).ask)
 
         documents, constraints = namespace.with_state(state, subjects), namespace.with_state(state, [])
         if ToolComparison(constraints).applied is constraints:  # only they can have empty amounts, as no stored Pod has
@@ -186,7 +185,7 @@ class Answers:
 
     def _name_doubt(self, answer: Answer, cluster: str) -> Answer:
         """Name the doubt about an object that a misspelt constraint may reach, as a trial does for a manifest."""
-        for missing in self.sides.question.unapplied.get(cluster, ()):
+        for missing in self.question.unapplied.get(cluster, ()):
             may_reach = missing.namespace == EVERYWHERE or may_be_same(missing.namespace, answer.subject.namespace)
             if may_reach and answer.why_not_checked:
                 return replace(answer, why_not_checked=missing.reason, doubt=UNAPPLIED_CONSTRAINTS)
@@ -196,11 +195,11 @@ class Answers:
     def _logged_calls(self) -> LoggedCalls:
         from podlaw.audit.logged_calls import LoggedCalls  # it imports the compiler, which other audits do without
 
-        return LoggedCalls(self.sides)
+        return LoggedCalls(self.question)
 
     def _build_namespace(self, cluster: str, name: str) -> Documents:
         namespace = Documents()
-        self.sides.complete(namespace, cluster, [name])
+        self.question.complete(namespace, cluster, [name])
         for constraints in (*namespace.state.limit_ranges.values(), *namespace.state.quotas.values()):
             constraints[:] = [replace(item, place=item.title) for item in constraints]  # an error names the place
         namespace.ignored = {**namespace.ignored, UNKNOWN_OVERHEAD: ""}  # only naming the facet causes this warning

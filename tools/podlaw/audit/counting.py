@@ -12,8 +12,8 @@ from podlaw.audit.answers import Answers
 from podlaw.audit.decoding import decoded, items
 from podlaw.audit.files import Part, records_and_gaps
 from podlaw.audit.objects import Found, found, namespace_of
+from podlaw.audit.question import Question
 from podlaw.audit.rows import RemarkRow, Row, RowKind, Tally, TextRow, TroubledWorkload, error_row, in_cluster
-from podlaw.audit.sides import Sides
 from podlaw.engine.cache import no_garbage
 from podlaw.engine.values.records import Record
 from podlaw.manifests.decoding.decoder import DuplicateKey, ManifestError
@@ -41,7 +41,7 @@ def count(part: Part, answers: Answers) -> Tally:
     """Return the tally of a part of a file; raise :class:`OSError` if it cannot be read."""
     tally: Tally = Counter()
     with no_garbage():  # decoded records contain no cycles, and looking for them takes half of the time
-        for batch in batched(_read_part(part, answers.sides), _BATCH, strict=False):
+        for batch in batched(_read_part(part, answers.question), _BATCH, strict=False):
             tally.update(item for item in batch if not isinstance(item, _Pending))
             tally.update(_evaluate([item for item in batch if isinstance(item, _Pending)], answers))
     return +tally  # without the rows that count nothing, such as a request of 0
@@ -63,7 +63,7 @@ def _evaluate(objects: Sequence[_Pending], answers: Answers) -> Tally:
     return tally
 
 
-def _read_part(part: Part, sides: Sides) -> Iterator[_Pending | Row]:
+def _read_part(part: Part, question: Question) -> Iterator[_Pending | Row]:
     """Yield the objects to evaluate, and the rows that need no evaluation."""
     for record in records_and_gaps(part):
         if isinstance(record, Gap):
@@ -75,17 +75,17 @@ def _read_part(part: Part, sides: Sides) -> Iterator[_Pending | Row]:
         try:
             for document in decoded(record, part, duplicates):
                 for value, kind in items(document):
-                    yield from _read_object(value, kind, place, part.cluster, sides)
+                    yield from _read_object(value, kind, place, part.cluster, question)
         except ManifestError as error:
             yield error_row(place, str(error))
-        if DUPLICATE_KEY not in sides.question.ignored:
+        if DUPLICATE_KEY not in question.ignored:
             for key in duplicates:
                 yield RemarkRow(RowKind.WARNING, f"{part.file}:{record.line + key.line - 1}", str(key))
 
 
-def _read_object(value: Any, kind: str, place: str, cluster: str, sides: Sides) -> Iterator[_Pending | Row]:
-    if is_existing_pod(value, kind) and not sides.is_comparison:  # a status is the same on both sides
-        yield from _status_rows(value, cluster, sides.question.ignored)
+def _read_object(value: Any, kind: str, place: str, cluster: str, question: Question) -> Iterator[_Pending | Row]:
+    if is_existing_pod(value, kind) and not question.is_comparison:  # a status is the same on both sides
+        yield from _status_rows(value, cluster, question.ignored)
     for item in found(value, kind, cluster):
         if isinstance(item, Found):
             yield _Pending(item, text_at(value, "metadata", "name"), place)

@@ -18,7 +18,6 @@ from typing import Final
 from podlaw.audit.files import Part
 from podlaw.audit.question import Question
 from podlaw.audit.rows import Tally
-from podlaw.engine import Policy
 from podlaw.engine.cache import code_digest, remove_oldest, user_folder
 
 _SUFFIX: Final = ".jsonl"
@@ -79,7 +78,7 @@ def _fingerprint(question: Question, parts: Sequence[Part], files: Iterable[Path
             code_digest(Path(import_module(f"podlaw.{name}").__path__[0]))
             for name in ("analysis", "audit", "engine", "evaluation", "manifests", "messages", "workloads")
         ],
-        [(Policy.load(side.rules).digest, side.kubernetes, side.limit_ranges) for side in question.sides],
+        [(question.policy(side).digest, side.kubernetes, side.limit_ranges) for side in question.sides],
         [question.states, question.versions, question.ignored, day],
         [tuple(part) for part in parts],
         [(str(file), stat.st_ino, stat.st_size, stat.st_mtime_ns, stat.st_ctime_ns) for file, stat in stats.items()],

@@ -9,7 +9,7 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from podlaw.audit.objects import Found
-from podlaw.audit.sides import Sides
+from podlaw.audit.question import Question, apply_proposal
 from podlaw.cases.answering.request_messages import request_message
 from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.masked_reads import MaskedReads, describe_masked, may_lack_values
@@ -21,8 +21,9 @@ from podlaw.evaluation.call import evaluate
 from podlaw.evaluation.doubts.lost_reads import find_logged_lost_reads
 from podlaw.evaluation.doubts.possible_rejections import drop_doubts
 from podlaw.evaluation.doubts.withdrawal import withdraw_rejection
-from podlaw.manifests.json_path import items_at, text_at
+from podlaw.manifests.json_path import items_at
 from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import LIMIT_RANGE, Subject
 from podlaw.messages.responses.field_reads import field_reads_by_rule
 from podlaw.messages.responses.outcome import rejections_among, why_not_checked
 from podlaw.v1 import policy_pb2 as pb
@@ -42,23 +43,27 @@ class BlindRules(NamedTuple):
 class LoggedCalls:
     """Evaluates logged calls again on all sides of an audit."""
 
-    def __init__(self, sides: Sides) -> None:
-        self._sides = sides
+    def __init__(self, question: Question) -> None:
+        self._question = question
         self._compare_logs_with = cache(_Reads)
 
     def ask_sides(self, found: Found, namespace: Documents, *, with_trace: bool) -> list[Answer]:
         """Return the answer of each side. ``namespace`` has the constraints for a call that was logged without any."""
         subject = found.subject
         inputs = namespace.state.inputs_for(subject) | dict(found.beside)
+        ranges = [Subject(LIMIT_RANGE, value, "", found.namespace) for value in items_at(inputs, "limitRanges")]
         missing = "" if "limitRanges" in found.beside else namespace.state.why_not_checked(subject)
 
         answers = []
         doubt = ""
-        for side in self._sides.question.sides:
-            policy, options = self._sides.policy(side), self._sides.options(side, found.cluster, with_trace=with_trace)
+        for side in self._question.sides:
+            policy, options = (
+                self._question.policy(side),
+                self._question.options(side, found.cluster, with_trace=with_trace),
+            )
             reads = self._compare_logs_with(policy, minor_of(policy.outline, options.kubernetes))
             blind = reads.find_blind_rules(found, inputs)
-            sent = _with_proposed_ranges(inputs, side.ranges_in(found.namespace))
+            sent = inputs | {"limitRanges": [item.value for item in apply_proposal(ranges, side, found.namespace)]}
             if found.has_old_defaults:
                 sent["pod"] = without_defaults(sent["pod"], policy, options.kubernetes)
             request = request_message(Request(sent))
@@ -73,11 +78,6 @@ class LoggedCalls:
             verdict = drop_ignored(response.verdict, namespace.ignored)
             answers.append(Answer(subject, [], verdict, why_not_checked=response.reason or missing))
         return _keep_new_rejection(answers, doubt) if doubt and len(answers) > 1 else answers
-
-
-def _with_proposed_ranges(inputs: dict[str, Any], proposed: Mapping[str, Any]) -> dict[str, Any]:
-    kept = [stored for stored in items_at(inputs, "limitRanges") if text_at(stored, "metadata", "name") not in proposed]
-    return inputs | {"limitRanges": [*kept, *proposed.values()]}
 
 
 def _keep_new_rejection(answers: Sequence[Answer], reason: str) -> list[Answer]:

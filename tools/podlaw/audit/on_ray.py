@@ -20,7 +20,6 @@ from podlaw.audit.files import Part
 from podlaw.audit.question import Question
 from podlaw.audit.ray_address import RayAddressError
 from podlaw.audit.running import Counted
-from podlaw.audit.sides import Sides
 
 
 class _Counter:
@@ -28,7 +27,7 @@ class _Counter:
 
     def __init__(self, question: Question, parts: Sequence[Part], folder: Path) -> None:
         """Load the rules; the names of files are relative to ``folder``."""
-        self._answers = Answers(Sides(question))
+        self._answers = Answers(question)
         self._parts = parts
         self._folder = folder
 

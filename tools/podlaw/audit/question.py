@@ -1,13 +1,28 @@
-"""What an audit asks: one answer about each object, or two that are compared."""
+"""What an audit asks: one answer about each object, or two that are compared.
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+A *side* is one setup of rules, Kubernetes version and LimitRanges; an audit has one, or compares two.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, fields, replace
 from pathlib import Path
-from typing import Any
+from typing import Any, Final
 
+from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
 from podlaw.manifests.json_path import changed
+from podlaw.manifests.objects.kinds import kinds_of
 from podlaw.manifests.problems.missing_constraints import MissingConstraints
+from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import EVERYWHERE, ClusterState
+from podlaw.manifests.units.subjects import LIMIT_RANGE, Subject
+from podlaw.messages.requests.namespace_inputs import has_namespace_rules
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.changes import Change
+from podlaw.workloads.local_client import LocalClient
+
+OBJECT_ERRORS: Final = (EvaluationFault, RequestError, UnsupportedRequest)
+"""The errors that concern one object, and so do not end an audit."""
 
 NamespaceKey = tuple[str, str]
 """A cluster, "" if there is only one, and a namespace."""
@@ -30,7 +45,7 @@ class Side:
         return {name: changed(value, ("metadata", "namespace"), None) for name, value in ranges.items()}
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass
 class Question:
     """The sides of an audit, and all that their requests need besides the object itself."""
 
@@ -51,3 +66,72 @@ class Question:
     """The constraints of each cluster that cannot be applied as they are written. They fail what they may reach."""
     replaced: Mapping[NamespaceKey, list[tuple[str, ...]]] = field(default_factory=dict)
     """The other fields of each ``REPLACED`` row of a namespace, once all Pods are counted."""
+
+    def __post_init__(self) -> None:
+        """Load the rules; raise :class:`PolicyError` if they have errors."""
+        self.is_comparison = len(self.sides) > 1
+        self._policies = {side.rules: Policy.load(side.rules) for side in self.sides}
+        self.last_policy = self.policy(self.sides[-1])
+        self.kinds = kinds_of(self.last_policy)
+        self.has_namespace_rules = any(map(has_namespace_rules, self._policies.values()))
+
+    def __reduce__(self) -> tuple[type[Question], tuple[Any, ...]]:
+        """Send only the fields to another process, which loads the rules itself."""
+        return Question, tuple(getattr(self, declared.name) for declared in fields(self))
+
+    def policy(self, side: Side) -> Policy:
+        """Return the rules of a side."""
+        return self._policies[side.rules]
+
+    def client(self, side: Side) -> LocalClient:
+        """Return what evaluates for a side, in this process."""
+        return LocalClient(self.policy(side), errors=OBJECT_ERRORS)
+
+    def version(self, side: Side, cluster: str) -> str:
+        """Return the Kubernetes version of a side in a cluster; "" for the default."""
+        return side.kubernetes or self.versions.get(cluster, "")
+
+    def answers_in(self, change: Change) -> list[Answer]:
+        """Return the answer of each side."""
+        return [change.old, change.new] if self.is_comparison else [change.new]
+
+    def options(self, side: Side, cluster: str, *, with_trace: bool = False) -> pb.EvaluateRequest:
+        """Return the base of all requests. An object that is created again passes the mutating webhooks again."""
+        return pb.EvaluateRequest(
+            kubernetes=self.version(side, cluster),
+            time=self.time,
+            repeats_mutation=True,
+            trace=pb.TRACE_LEVEL_FIRINGS if with_trace else None,
+        )
+
+    def complete(self, documents: Documents, cluster: str, namespaces: Iterable[str]) -> None:
+        """Add to the documents what their cluster has for some namespaces: constraints, classes and the user."""
+        known, state = self.states[cluster], documents.state
+        documents.ignored = dict.fromkeys(self.ignored, "")
+        state.join(known)
+
+        for namespace in namespaces:
+            for constraint in list_lacking(state.all_constraints_in(namespace), known.all_constraints_in(namespace)):
+                state.add_values(constraint.kind, [constraint.value], namespace)
+            if reason := known.missing_constraints_in(namespace):
+                state.mark_missing(LIMIT_RANGE, reason, namespace)
+
+
+def with_proposed_ranges(state: ClusterState, side: Side, namespaces: Iterable[str]) -> ClusterState:
+    """Return a state with the LimitRanges that a side proposes for some namespaces."""
+    limit_ranges = dict(state.limit_ranges)
+    for namespace in namespaces:
+        limit_ranges[namespace] = apply_proposal(limit_ranges.get(namespace, ()), side, namespace)
+    return replace(state, limit_ranges=limit_ranges)
+
+
+def apply_proposal(constraints: Iterable[Subject], side: Side, namespace: str) -> list[Subject]:
+    """Return some constraints after the LimitRanges that a side proposes for a namespace were applied over them."""
+    proposed = [Subject(LIMIT_RANGE, value, "", namespace) for value in side.ranges_in(namespace).values()]
+    return list_lacking(proposed, constraints) + proposed
+
+
+def list_lacking(present: Iterable[Subject], others: Iterable[Subject]) -> list[Subject]:
+    """Return the other constraints that have no namesake among the present ones."""
+    names = {(constraint.kind, constraint.name) for constraint in present}
+    return [other for other in others if (other.kind, other.name) not in names]

@@ -9,7 +9,6 @@ from podlaw.audit.counting import count
 from podlaw.audit.files import Part
 from podlaw.audit.question import Question
 from podlaw.audit.rows import Tally
-from podlaw.audit.sides import Sides
 from podlaw.processes import ProcessPool
 
 type _Work[Task] = Callable[[Task, Answers], Tally]
@@ -37,13 +36,13 @@ def run_tasks[Task](work: _Work[Task], tasks: Iterable[Task], question: Question
     :raises BrokenProcessPool: if a process ends, for example because there is no memory left.
     """
     if processes <= 1:
-        answers = Answers(Sides(question))
+        answers = Answers(question)
         return (work(task, answers) for task in tasks)
     return ProcessPool(processes, partial(_start_worker, question)).map(partial(_work_in_worker, work), tasks)
 
 
 def _start_worker(question: Question) -> None:
-    _ANSWERS.append(Answers(Sides(question)))
+    _ANSWERS.append(Answers(question))
 
 
 def _work_in_worker[Task](work: _Work[Task], task: Task) -> Tally:

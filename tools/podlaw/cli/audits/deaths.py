@@ -8,7 +8,6 @@ from podlaw.audit.namespace_files import ObjectWriter, read_objects
 from podlaw.audit.namespace_sorting import TROUBLED
 from podlaw.audit.question import Question
 from podlaw.audit.rows import RemarkRow, ReportedText, Row, RowKind, TroubledWorkload, in_cluster
-from podlaw.audit.sides import Sides
 from podlaw.diagnosis.inventory import created_at
 from podlaw.diagnosis.saved import with_deaths
 from podlaw.diagnosis.saved_workloads import SavedWorkloads
@@ -28,15 +27,14 @@ def death_rows(question: Question, troubled: Collection[TroubledWorkload], files
     Whether that still matters depends on its other Pods, on its template and on events, which are in the ``files``.
     """
     (side,) = question.sides
-    sides = Sides(question)
-    ask = sides.client(side).ask
+    ask = question.client(side).ask
 
     for cluster, namespace in sorted({(workload.cluster, workload.namespace) for workload in troubled}):
         objects = files.load((cluster, namespace)) + files.load((cluster, namespace, TROUBLED))
-        documents = read_objects(objects, namespace, sides.kinds)
+        documents = read_objects(objects, namespace, question.kinds)
         workloads = SavedWorkloads(documents.state.objects)
         documents.subjects = list(_find_troubled_pods(documents, workloads))
-        answers = list(single_answers(documents, sides.options(side, cluster), ask))
+        answers = list(single_answers(documents, question.options(side, cluster), ask))
 
         causes: dict[str, str] = {}
         for answer in with_deaths(answers, documents, ask, is_audit=True):

@@ -12,12 +12,10 @@ from podlaw.audit.namespace_sorting import looks_like_owned_pod
 from podlaw.audit.objects import namespace_of
 from podlaw.audit.question import Question
 from podlaw.audit.rows import Tally
-from podlaw.audit.sides import Sides
 from podlaw.cli.audits.collected import Inputs
 from podlaw.cli.audits.plain_files import expand_names, find_plain_files
 from podlaw.cli.audits.units import export_units, read_repository
 from podlaw.cli.nodes.files import NodeFiles
-from podlaw.engine import Policy
 from podlaw.manifests.decoding.decoder import ManifestError
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
@@ -83,13 +81,13 @@ def left_out_rows(left_out: Documents, parts: Sequence[Part], question: Question
     left_out.constrained_namespaces = {
         namespace for state in question.states.values() for namespace in (*state.limit_ranges, *state.quotas)
     }
-    left_out.unchecked = mark_gaps(left_out, Sides(question).last_policy.has_rejecting_house_rules)
+    left_out.unchecked = mark_gaps(left_out, question.last_policy.has_rejecting_house_rules)
     return input_rows(left_out, _NO_CLUSTER)
 
 
 def add_workloads(parts: Sequence[Part], question: Question) -> None:
     """Add the metadata of all workloads to the states, since house rules can read the ``owner`` of a running Pod."""
-    if not any(Policy.load(side.rules).outline.has_house_rules for side in question.sides):
+    if not any(question.policy(side).outline.has_house_rules for side in question.sides):
         return
     for part in parts:
         for value, kind, _ in objects_in(part, lambda text: not looks_like_owned_pod(text)):
