@@ -48,7 +48,7 @@ def test_a_huge_dump_gets_the_option_that_leaves_the_logs_out(tmp_path, monkeypa
     monkeypatch.setattr(files, "_PART", 100)
     monkeypatch.setattr(files, "MAX_RECORD", 1000)
     (tmp_path / "dump.txt").write_bytes(dump(form))
-    with pytest.raises(files.RecordError, match="--output-directory"):
+    with pytest.raises(OSError, match="--output-directory"):
         list(files.parts(str(tmp_path / "dump.txt")))
 
 

@@ -8,7 +8,7 @@ import pytest
 
 from podlaw.audit import files
 from podlaw.audit.decoding import decoded, items
-from podlaw.audit.files import RecordError, parts, records
+from podlaw.audit.files import parts, records
 
 PODS = [
     {"kind": "Pod", "metadata": {"name": f"web-{number}", "note": "a\n---\nb" * (number % 5)}, "spec": {"items": [{}]}}
@@ -93,7 +93,7 @@ def test_a_record_that_is_too_large(tmp_path, monkeypatch):
     monkeypatch.setattr(files, "MAX_RECORD", 1000)
     file = tmp_path / "pods.json"
     file.write_text('{"kind":"List","items":[' + "1," * 2000 + "1]}")
-    with pytest.raises(RecordError, match="in one piece: split the list"):
+    with pytest.raises(OSError, match="in one piece: split the list"):
         list(parts(str(file)))
 
 

@@ -47,11 +47,11 @@ def test_a_lost_node(ray_cluster, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)  # the nodes stay in another folder
     found = survey([(file.name, "")])
     question = Question((Side(Path(relpath(RULES))),), "2026-01-01T00:00:00Z", found.states)
-    expected = {one.part: one.tally for one in counted(question, found.parts, 1)}
+    expected = dict(counted(question, found.parts, 1))
     done = []
     for one in counted_on_ray(question, found.parts, ray_cluster.address):
         if len(done) == 5:
             ray_cluster.remove_node(ray_cluster.list_all_nodes()[-1], allow_graceful=False)
-        done.append((one.part, one.tally))
+        done.append(one)
     assert len(done) == len(expected)
     assert dict(done) == expected

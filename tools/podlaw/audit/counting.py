@@ -13,7 +13,7 @@ from podlaw.audit.decoding import decoded, items
 from podlaw.audit.files import Part, records_and_gaps
 from podlaw.audit.objects import Found, found, namespace_of
 from podlaw.audit.question import Question
-from podlaw.audit.rows import RemarkRow, Row, RowKind, Tally, TextRow, TroubledWorkload, error_row, in_cluster
+from podlaw.audit.rows import RemarkRow, Row, RowKind, Tally, TroubledWorkload, error_row, in_cluster
 from podlaw.engine.cache import no_garbage
 from podlaw.engine.values.records import Record
 from podlaw.manifests.decoding.decoder import DuplicateKey, ManifestError
@@ -86,13 +86,11 @@ def _read_part(part: Part, question: Question) -> Iterator[_Pending | Row]:
 def _read_object(value: Any, kind: str, place: str, cluster: str, question: Question) -> Iterator[_Pending | Row]:
     if is_existing_pod(value, kind) and not question.is_comparison:  # a status is the same on both sides
         yield from _status_rows(value, cluster, question.ignored)
-    for item in found(value, kind, cluster):
+    for item in found(value, kind, place, cluster):
         if isinstance(item, Found):
             yield _Pending(item, text_at(value, "metadata", "name"), place)
-        elif item.is_error:
-            yield error_row(place, item.reason)
         else:
-            yield TextRow(RowKind.SKIPPED, item.reason)
+            yield item
 
 
 def _status_rows(pod: dict[str, Any], cluster: str, ignored: Container[str]) -> Iterator[Row]:

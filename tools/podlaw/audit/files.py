@@ -19,8 +19,6 @@ from podlaw.manifests.files.compressed_files import compression_of, decompressed
 from podlaw.manifests.files.dumps import advise_on_size, data_without_logs, is_in_log
 from podlaw.server.decision_gaps import Gap
 
-SUFFIXES: Final = (".json", ".jsonl", ".ndjson", ".yaml", ".yml")
-
 MAX_RECORD: Final = 64 * 1024 * 1024
 """How large a record can be, in bytes."""
 
@@ -55,10 +53,6 @@ _KUBECTL_LIST: Final = re.compile(
 
 In a list such as ``PodList``, the items do not name their kind, so it has to stay whole. So does one page of a list.
 """
-
-
-class RecordError(OSError):
-    """A file that cannot be split into records: one is too large."""
 
 
 class Part(NamedTuple):
@@ -96,8 +90,7 @@ class Record(NamedTuple):
 def parts(file: str, cluster: str = "") -> Iterator[tuple[Part, bytes]]:
     """Yield the parts of a file in order, each with its text; a part that is the whole file comes several times.
 
-    :raises OSError: if the file cannot be read, or is damaged.
-    :raises RecordError: if a record is too large.
+    :raises OSError: if the file cannot be read, is damaged, or has a record that is too large.
     """
     with _open_as_utf8(file) as stream:
         separator, begin = _detect_format(stream.read(_HEAD))
@@ -120,8 +113,7 @@ def parts(file: str, cluster: str = "") -> Iterator[tuple[Part, bytes]]:
 def records(part: Part, is_wanted: Callable[[bytes], bool] = bool) -> Iterator[Record]:
     """Yield the records in a part whose text is wanted.
 
-    :raises OSError: if the file cannot be read, or is damaged.
-    :raises RecordError: if a record is too large.
+    :raises OSError: if the file cannot be read, is damaged, or has a record that is too large.
     """
     return (item for item in records_and_gaps(part, is_wanted) if isinstance(item, Record))
 
@@ -176,7 +168,7 @@ def _read_blocks(stream: IO[bytes], separator: re.Pattern[bytes]) -> Iterator[by
             data = data[end.end() :]
         elif len(data) > MAX_RECORD + _PART:
             advice = advise_on_size(data) or "write an object in each line"
-            raise RecordError(f"has more than {MAX_RECORD >> 20} MiB in one piece: {advice}")
+            raise OSError(f"has more than {MAX_RECORD >> 20} MiB in one piece: {advice}")
     if data:
         yield data
 

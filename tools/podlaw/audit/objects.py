@@ -1,15 +1,16 @@
 """Finds what Kubernetes would create again for an existing Pod or a logged call.
 
-:func:`found` yields a :class:`Found` to evaluate, or a :class:`Left` that says why there is none:
+:func:`found` yields a :class:`Found` to evaluate, or a row that says why there is none:
 
 - A running Pod gives the Pod that would replace it, without its node and its status.
-- A finished Pod gives ``Left("finished Pod")``.
+- A finished Pod gives a ``SKIPPED`` row.
 - A manifest gives nothing, because it is evaluated with its namespace.
 """
 
 from collections.abc import Iterator, Mapping
 from typing import Any, Final, NamedTuple
 
+from podlaw.audit.rows import Row, RowKind, TextRow, error_row
 from podlaw.conformance.case_files.mask_repairs import with_quota_namespaces
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.objects.names import workload_title
@@ -52,20 +53,12 @@ class Found(NamedTuple):
         return Subject(self.kind, self.value, "", self.namespace)
 
 
-class Left(NamedTuple):
-    """An object that is left out of the evaluation, and why."""
-
-    reason: str
-    is_error: bool = False
-    """Whether the object is malformed. Otherwise, it is only skipped."""
-
-
-def found(value: Any, kind: str, cluster: str) -> Iterator[Found | Left]:
+def found(value: Any, kind: str, place: str, cluster: str) -> Iterator[Found | Row]:
     """Yield what Kubernetes creates for an object of a kind."""
     if not isinstance(value, dict):
-        yield Left("is not an object", is_error=True)
+        yield error_row(place, "is not an object")
     elif is_existing_pod(value, kind):
-        pod = _replacement_for(value, cluster)
+        pod = _replacement_for(value, place, cluster)
         yield pod
         if isinstance(pod, Found) and _has_ephemeral_volumes(value):
             for claim in ephemeral_claims(pod.subject):
@@ -89,26 +82,26 @@ def _has_ephemeral_volumes(pod: dict[str, Any]) -> bool:
     return any(isinstance(volume, dict) and "ephemeral" in volume for volume in items_at(pod, "spec", "volumes"))
 
 
-def _replacement_for(pod: dict[str, Any], cluster: str) -> Found | Left:
+def _replacement_for(pod: dict[str, Any], place: str, cluster: str) -> Found | Row:
     """Return the Pod that replaces a stored one."""
     namespace = pod["metadata"].get("namespace") or "default"
     if has_ended(pod) and is_stored(pod):
-        return Left(FINISHED)
+        return TextRow(RowKind.SKIPPED, FINISHED)
     if not isinstance(namespace, str):
-        return Left("has a namespace that is not a text", is_error=True)
+        return error_row(place, "has a namespace that is not a text")
 
     workload = workload_title(pod, POD)
     return Found(POD, as_replaced(pod), cluster, namespace, workload, may_be_resized=may_have_been_resized(pod))
 
 
-def _from_log_entry(entry: dict[str, Any], cluster: str) -> Found | Left:
+def _from_log_entry(entry: dict[str, Any], cluster: str) -> Found | Row:
     """Return the object in an entry of a decision log, with the other inputs that were logged for it."""
     inputs = entry["input"]
     if not isinstance(inputs, dict) or inputs.get("operation", "CREATE") != "CREATE":
-        return Left(NO_NEW_OBJECT)
+        return TextRow(RowKind.SKIPPED, NO_NEW_OBJECT)
     kind = next((kind for kind, name in OBJECT_INPUTS.items() if name in inputs), "")
     if not kind:
-        return Left(NO_NEW_OBJECT)
+        return TextRow(RowKind.SKIPPED, NO_NEW_OBJECT)
 
     subject_input = OBJECT_INPUTS[kind]
     value = inputs[subject_input]

@@ -19,7 +19,7 @@ from podlaw.audit.counting import count
 from podlaw.audit.files import Part
 from podlaw.audit.question import Question
 from podlaw.audit.ray_address import RayAddressError
-from podlaw.audit.running import Counted
+from podlaw.audit.rows import Tally
 
 
 class _Counter:
@@ -40,7 +40,7 @@ class _Counter:
         return {**row, "tally": json.dumps(list(tally.items()))}
 
 
-def counted_on_ray(question: Question, parts: Sequence[Part], address: str) -> Iterator[Counted]:
+def counted_on_ray(question: Question, parts: Sequence[Part], address: str) -> Iterator[tuple[Part, Tally]]:
     """Yield each part with its tally, in any order; parts of a node that is lost are counted again elsewhere."""
     try:
         ray.init(address=address, log_to_driver=False, ignore_reinit_error=True)
@@ -59,6 +59,6 @@ def counted_on_ray(question: Question, parts: Sequence[Part], address: str) -> I
     try:
         for row in rows.iter_rows():
             tally = Counter({tuple(fields): amount for fields, amount in json.loads(row["tally"])})
-            yield Counted(parts[row["item"]], tally)
+            yield parts[row["item"]], tally
     finally:
         ray.shutdown()

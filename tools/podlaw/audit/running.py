@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
-from typing import NamedTuple
 
 from podlaw.audit.answers import Answers
 from podlaw.audit.counting import count
@@ -17,16 +16,9 @@ _ANSWERS: list[Answers] = []
 """What a worker process keeps from task to task: the rules, and their answers so far."""
 
 
-class Counted(NamedTuple):
-    """A part of a file with its counts."""
-
-    part: Part
-    tally: Tally
-
-
-def counted(question: Question, parts: Sequence[Part], processes: int) -> Iterator[Counted]:
+def counted(question: Question, parts: Sequence[Part], processes: int) -> Iterator[tuple[Part, Tally]]:
     """Yield each part with its tally, in order."""
-    return map(Counted, parts, run_tasks(count, parts, question, processes), strict=True)
+    return zip(parts, run_tasks(count, parts, question, processes), strict=True)
 
 
 def run_tasks[Task](work: _Work[Task], tasks: Iterable[Task], question: Question, processes: int) -> Iterator[Tally]:

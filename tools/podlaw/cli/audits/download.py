@@ -7,7 +7,6 @@ from itertools import chain
 from pathlib import Path
 from typing import Final
 
-from podlaw.audit.nodes import SUMMARY
 from podlaw.audit.rows import RemarkRow, RowKind
 from podlaw.cli.audits.collected import Inputs
 from podlaw.cli.cluster_version import common_minors, server_version
@@ -20,6 +19,7 @@ from podlaw.cluster.connection import Connection
 from podlaw.cluster.resources import AUTOSCALERS, CLASS_RESOURCES, LIMIT_RANGES, NAMED, NODES, QUOTAS
 from podlaw.diagnosis.namespace_sidecars import read_injecting_namespaces
 from podlaw.manifests.decoding.decoder import decode_file
+from podlaw.manifests.documents import FILE
 from podlaw.manifests.files.kubelet_files import configuration
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.objects.names import counted
@@ -94,7 +94,7 @@ def _download_statistics(cluster: Connection, context: str, folder: Path, collec
             collected.summaries[context, name] = file
             file.write_bytes(summary.data)
             for settings in Live(cluster).kubelet(name, "proxy/configz"):
-                collected.kubelet_configs[context, name] = configuration(decode_file(settings.data, SUMMARY))
+                collected.kubelet_configs[context, name] = configuration(decode_file(settings.data, FILE))
         return live.errors
 
     nodes = chain.from_iterable(page["items"] for page in cluster.pages(NODES))

@@ -17,6 +17,7 @@ from podlaw.cli.audits.plain_files import expand_names, find_plain_files
 from podlaw.cli.audits.units import export_units, read_repository
 from podlaw.cli.nodes.files import NodeFiles
 from podlaw.manifests.decoding.decoder import ManifestError
+from podlaw.manifests.documents import Reader
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
 from podlaw.manifests.problems.notices import GAP
@@ -40,17 +41,18 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     """
     repository = read_repository(options)
     rendered = repository.by_side[0] if repository.by_side else Documents()
-    plain_files = find_plain_files(options.filename or (), repository.paths, folder)
-    collected = Inputs(repository, plain_files.left_out)
+    aside = Reader("")
+    plain_files = find_plain_files(options.filename or (), repository.paths, folder, aside)
+    collected = Inputs(repository, left_out=aside.documents)
 
-    collected.files.extend((file, _NO_CLUSTER) for file in plain_files.names)
+    collected.files.extend((file, _NO_CLUSTER) for file in plain_files)
     for file, name in export_units(rendered, folder):
         collected.files.append((file, name))
         collected.unit_files.add(file)
     for unit, nodes in zip(rendered.units, nodes_of_units(rendered), strict=True):
         collected.unit_nodes[unit.name] = nodes
 
-    for unit in (*rendered.units, plain_files.left_out):
+    for unit in (*rendered.units, collected.left_out):
         for (kind, namespace), reason in unit.state.missing_objects.items():
             collected.missing_objects[unit.name, kind, namespace] = reason
 
