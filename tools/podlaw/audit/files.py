@@ -5,6 +5,7 @@ records, and a *part* says where a block is, so that another process can read it
 be read from the middle, so all its blocks are one part.
 """
 
+import io
 import json
 import re
 from codecs import BOM_UTF8
@@ -13,10 +14,11 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import IO, Any, Final, NamedTuple
 
-from podlaw.audit.transcoding import needs_transcoding, transcoded
 from podlaw.conformance.case_files.log_lines import Line, entries_and_gaps
+from podlaw.engine.syntax.encodings import encoding_of, file_text, text_stream
 from podlaw.manifests.files.compressed_files import compression_of, decompressed
 from podlaw.manifests.files.dumps import advise_on_size, data_without_logs, is_in_log
+from podlaw.manifests.files.helm_output import is_helm_output, without_helm_prose
 from podlaw.server.decision_gaps import Gap
 
 MAX_RECORD: Final = 64 * 1024 * 1024
@@ -210,4 +212,32 @@ def _open_as_utf8(file: str) -> Iterator[Any]:
     with Path(file).open("rb") as raw, decompressed(raw) as stream:
         head = stream.read(_HEAD)
         stream.seek(0)
-        yield transcoded(stream, _PART) if needs_transcoding(head) else stream
+        yield io.BufferedReader(_Transcoder(text_stream(stream))) if _needs_transcoding(head) else stream
+
+
+def _needs_transcoding(head: bytes) -> bool:
+    """Whether a file that begins like this is in UTF-16, ends its lines with CR, or has Helm's prose in it."""
+    has_lone_cr = re.search(rb"\r[^\n]", head) is not None
+    return has_lone_cr or encoding_of(head) == "utf-16" or is_helm_output(file_text(head))
+
+
+class _Transcoder(io.RawIOBase):
+    """A binary stream that reads a text one block at a time, and serves it as UTF-8 with LF.
+
+    Helm's output has to fit into a block.
+    """
+
+    def __init__(self, text: IO[str]) -> None:
+        self._text = text
+        self._block = io.BytesIO()
+
+    def readable(self) -> bool:
+        return True
+
+    def readinto(self, buffer: Any) -> int:
+        if count := self._block.readinto(buffer):
+            return count
+
+        # The block is used up, so convert the next one.
+        self._block = io.BytesIO(without_helm_prose(self._text.read(_PART).lstrip("\ufeff")).encode())
+        return self._block.readinto(buffer)
