@@ -63,7 +63,7 @@ def test_every_record_is_found_once(tmp_path, monkeypatch, form, size, suffix):
     file = tmp_path / f"pods{suffix}"
     file.write_bytes(COMPRESS[suffix](text.encode()))
     found = [
-        (value, record.line)
+        (value, record.number)
         for part in dict.fromkeys(part for part, _ in parts(str(file)))
         for record in records(part)
         for held in decoded(record, part)
@@ -105,7 +105,7 @@ def test_the_text_of_a_part_holds_its_records(tmp_path, monkeypatch, form):
     file = tmp_path / "pods.json"
     file.write_text(written(form)[0])
     found = list(parts(str(file)))
-    assert all(record.data in text for part, text in found for record in records(part))
+    assert all(record.text in text for part, text in found for record in records(part))
 
 
 @pytest.mark.parametrize("suffix", COMPRESS)

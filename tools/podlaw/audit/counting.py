@@ -70,7 +70,7 @@ def _read_part(part: Part, question: Question) -> Iterator[_Pending | Row]:
             yield RowKind.GAP, str(record.count), str(record.total), record.server_id
             continue
 
-        place = f"{part.file}:{record.line}"
+        place = f"{part.file}:{record.number}"
         duplicates: list[DuplicateKey] = []
         try:
             for document in decoded(record, part, duplicates):
@@ -80,7 +80,7 @@ def _read_part(part: Part, question: Question) -> Iterator[_Pending | Row]:
             yield error_row(place, str(error))
         if DUPLICATE_KEY not in question.ignored:
             for key in duplicates:
-                yield RemarkRow(RowKind.WARNING, f"{part.file}:{record.line + key.line - 1}", str(key))
+                yield RemarkRow(RowKind.WARNING, f"{part.file}:{record.number + key.line - 1}", str(key))
 
 
 def _read_object(value: Any, kind: str, place: str, cluster: str, question: Question) -> Iterator[_Pending | Row]:

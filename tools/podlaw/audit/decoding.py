@@ -6,7 +6,8 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from typing import Any, Final
 
-from podlaw.audit.files import MAX_RECORD, Part, Record, records
+from podlaw.audit.files import MAX_RECORD, Part, records
+from podlaw.conformance.case_files.log_lines import Line
 from podlaw.engine.syntax.yaml_reader import Limits
 from podlaw.manifests.decoding.decoder import (
     Document,
@@ -31,7 +32,7 @@ _CONTINUE: Final = re.compile(r'"continue": ?"([^"]+)')
 TOO_DEEP: Final = "is nested too deeply"
 
 
-def decoded(record: Record, part: Part, duplicates: list[DuplicateKey] | None = None) -> Iterator[Any]:
+def decoded(record: Line, part: Part, duplicates: list[DuplicateKey] | None = None) -> Iterator[Any]:
     """Yield the documents in a record.
 
     The random names of token volumes are replaced by a fixed one, so that replicas are equal.
@@ -39,7 +40,7 @@ def decoded(record: Record, part: Part, duplicates: list[DuplicateKey] | None = 
 
     :raises ManifestError: if it cannot be decoded.
     """
-    data = _GENERATED_TOKEN.sub(_ANY_TOKEN, record.data)
+    data = _GENERATED_TOKEN.sub(_ANY_TOKEN, record.text)
     if part.is_json:
         try:
             yield from _decode_json(data, part, duplicates)
@@ -104,7 +105,7 @@ def objects_in(part: Part, is_wanted: Callable[[bytes], bool] = bool) -> Iterato
     for record in records(part, is_wanted):
         with suppress(ManifestError):
             for document in decoded(record, part):
-                yield from ((value, kind, record.line) for value, kind in items(document))
+                yield from ((value, kind, record.number) for value, kind in items(document))
 
 
 def items(value: Any, kind: str = "") -> Iterator[tuple[Any, str]]:

@@ -1,8 +1,8 @@
 """Splits large files into parts, and parts into records: pieces of text that can be decoded on their own.
 
-A *record* is a line of JSON Lines, a YAML document or an item of a kubectl list. A *block* is the text of many whole
-records, and a *part* says where a block is, so that another process can read it. A compressed or transcoded file cannot
-be read from the middle, so all its blocks are one part.
+A *record* is a line of JSON Lines, a YAML document or an item of a kubectl list. Each comes as a ``Line`` with the
+number of its first line. A *block* is the text of many whole records, and a *part* says where a block is, so that
+another process can read it. A compressed or transcoded file cannot be read from the middle, so it is one part.
 """
 
 import io
@@ -82,13 +82,6 @@ class Part(NamedTuple):
         return self.separator not in (_YAML_SEPARATOR, _NO_SEPARATOR)
 
 
-class Record(NamedTuple):
-    """A piece of a file, and the line that it begins in."""
-
-    data: bytes
-    line: int
-
-
 def parts(file: str, cluster: str = "") -> Iterator[tuple[Part, bytes]]:
     """Yield the parts of a file in order, each with its text; a part that is the whole file comes several times.
 
@@ -112,25 +105,21 @@ def parts(file: str, cluster: str = "") -> Iterator[tuple[Part, bytes]]:
             line += block.count(b"\n") + 1
 
 
-def records(part: Part, is_wanted: Callable[[bytes], bool] = bool) -> Iterator[Record]:
+def records(part: Part, is_wanted: Callable[[bytes], bool] = bool) -> Iterator[Line]:
     """Yield the records in a part whose text is wanted.
 
     :raises OSError: if the file cannot be read, is damaged, or has a record that is too large.
     """
-    return (item for item in records_and_gaps(part, is_wanted) if isinstance(item, Record))
+    return (item for item in records_and_gaps(part, is_wanted) if isinstance(item, Line))
 
 
-def records_and_gaps(part: Part, is_wanted: Callable[[bytes], bool] = bool) -> Iterator[Record | Gap]:
+def records_and_gaps(part: Part, is_wanted: Callable[[bytes], bool] = bool) -> Iterator[Line | Gap]:
     """Yield the :func:`records` in a part and, if it is from a decision log, its gaps."""
-    wanted = (record for record in _split(part) if is_wanted(record.data))
-    if part.separator != _JSON_LINES_SEPARATOR:
-        yield from wanted
-        return
-    for item in entries_and_gaps(Line(record.data, record.line) for record in wanted):
-        yield item if isinstance(item, Gap) else Record(item.text, item.number)
+    wanted = (record for record in _split(part) if is_wanted(record.text))
+    return entries_and_gaps(wanted) if part.separator == _JSON_LINES_SEPARATOR else wanted
 
 
-def _split(part: Part) -> Iterator[Record]:
+def _split(part: Part) -> Iterator[Line]:
     separator = re.compile(part.separator)
     line = part.line
     with _open_as_utf8(part.file) as stream:
@@ -140,7 +129,7 @@ def _split(part: Part) -> Iterator[Record]:
                 # The head of a further list ends with `"items": [`. Stripping only the last bytes avoids a copy.
                 starts_another_list = part.is_list and piece[-4:].rstrip().endswith(b"[")
                 if piece and not piece.isspace() and not starts_another_list:
-                    yield Record(piece, line)
+                    yield Line(piece, line)
                 line += piece.count(b"\n") + 1
 
 
