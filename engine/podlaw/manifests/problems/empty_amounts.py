@@ -14,7 +14,6 @@ from podlaw.manifests.problems.variables import walk_fields
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import ClusterState
 from podlaw.manifests.units.subjects import KINDS, Subject
-from podlaw.manifests.units.unit_sum import UnitSum
 
 _Tool = Callable[[Subject], Subject]
 """Returns a subject as some tool sends it to the API server."""
@@ -50,14 +49,14 @@ def as_sent_by_kubectl(subject: Subject) -> Subject:
 
 def documents_as_applied(documents: Documents, send: _Tool = as_applied) -> Documents:
     """Return documents without their empty amounts. The copy shares the remarks, warnings and counts."""
-    if not isinstance(documents, UnitSum):
+    if not documents.members:
         return documents.with_state(state_as_applied(documents.state, send), list(map(send, documents.subjects)))
 
     units = {unit: documents_as_applied(unit, send) for unit in documents.units}
     shared = [
         namespace._replace(units=[units[unit] for unit in namespace.units]) for namespace in documents.shared_namespaces
     ]
-    return replace(documents, members=list(units.values()), shared=shared)
+    return replace(documents, members=list(units.values()), shared_namespaces=shared)
 
 
 def state_as_applied(state: ClusterState, send: _Tool = as_applied) -> ClusterState:

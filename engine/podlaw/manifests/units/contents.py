@@ -6,13 +6,18 @@ A *constraint* is a LimitRange or ResourceQuota. A file with a Deployment, a Lim
     unit.around(pod)   # the LimitRange, from unit.state
     unit.skipped       # {"Service": 1}
 
-A repository can have several units, which :mod:`.unit_sum` adds up for the report.
+A repository can have several units. Reports treat their *sum* like a single unit, with the subjects, errors and
+notices of all. But its own ``state`` is empty: only a unit knows what applies to an object. The overlays ``web/dev``
+and ``web/prod`` give:
+
+    total.subjects                        # the Pods and constraints of all units
+    [unit.name for unit in total.units]   # ["plain files", "web/dev", "web/prod"]
+    total.units[2].state.limit_ranges     # the LimitRanges that apply to web/prod, by namespace
 """
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from copy import copy
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -62,7 +67,7 @@ class DoubtfulConstraints(NamedTuple):
 
 @dataclass(kw_only=True, eq=False)
 class Documents:
-    """One unit. The class is named after the YAML documents that it is read from. A unit equals only itself.
+    """One unit, or a sum. The class is named after the YAML documents that it is read from. A unit equals only itself.
 
     For a single file, the first group of fields says what is in it. The second group matters only among several units.
     """
@@ -113,6 +118,11 @@ class Documents:
     charts: set[Path] = field(default_factory=set, repr=False)
     """The folders of the charts that Helm was to render for it."""
 
+    # Only a sum has these.
+    members: list[Documents] = field(default_factory=list, repr=False)
+    shared_namespaces: list[SharedNamespace] = field(default_factory=list, repr=False)
+    """The namespaces whose quotas several units share."""
+
     # What the caller of the `Reader` knows about the input.
     why_empty: str = ""
     """Why there is nothing to evaluate."""
@@ -125,20 +135,12 @@ class Documents:
 
     @property
     def units(self) -> list[Documents]:
-        """Only this unit, so that callers can loop over it as over a ``UnitSum``."""
-        return [self]
-
-    @property
-    def shared_namespaces(self) -> list[SharedNamespace]:
-        """Empty, because it takes two units to share a namespace."""
-        return []
+        """The units of a sum, that of the plain files first; or else only this unit."""
+        return self.members or [self]
 
     def with_state(self, state: ClusterState, subjects: list[Subject]) -> Documents:
         """Return a copy with other objects. It shares the remarks, warnings and counts."""
-        unit = copy(self)
-        unit.state = state
-        unit.subjects = subjects
-        return unit
+        return replace(self, state=state, subjects=subjects)
 
     # What applies to its objects
 
@@ -162,10 +164,13 @@ class Documents:
 
     @property
     def unused_constraints(self) -> list[Subject]:
-        """The LimitRanges and ResourceQuotas in namespaces without Pods or PVCs."""
-        used = self.used_namespaces
-        constraints = (subject for subject in self.subjects if subject.namespace not in used)
-        return [constraint for constraint in constraints if constraint.place not in self.used_elsewhere]
+        """The LimitRanges and ResourceQuotas that apply to no Pod or PVC in their own unit, or in any other."""
+        unused: list[Subject] = []
+        for unit in self.units:
+            used = unit.used_namespaces
+            constraints = (subject for subject in unit.subjects if subject.namespace not in used)
+            unused += (constraint for constraint in constraints if constraint.place not in unit.used_elsewhere)
+        return unused
 
     # What to tell the user
 
@@ -182,7 +187,8 @@ class Documents:
     @property
     def suggested_namespaces(self) -> list[str]:
         """The namespaces that the user may have meant: they have constraints, and the guessed ``default`` has none."""
-        return sorted(suggest_namespaces(self.state)) if self.has_guessed_namespace else []
+        states = [unit.state for unit in self.units if unit.has_guessed_namespace]
+        return sorted({name for state in states for name in suggest_namespaces(state)})
 
     @property
     def notes(self) -> Iterator[str]:
@@ -193,6 +199,6 @@ class Documents:
             yield self._describe_unused(unused)
 
     def _describe_unused(self, constraints: list[Subject]) -> str:
-        if len(constraints) == 1:
+        if len(constraints) == 1 and not self.members:
             return describe_unused(constraints[0], self.used_namespaces, self.state.objects)
-        return summarize_unused(constraints, has_several_units=False)
+        return summarize_unused(constraints, has_several_units=bool(self.members))
