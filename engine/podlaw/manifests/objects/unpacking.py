@@ -38,32 +38,17 @@ class ListContent(NamedTuple):
 
 
 class Unpacker:
-    """Unpacks documents, up to ``max_objects`` in all. ``namespace`` is that of the objects that name none."""
+    """Unpacks the documents of one file. ``namespace`` is that of the objects that name none."""
 
-    def __init__(self, kinds: Kinds, namespace: str, max_objects: int) -> None:
+    def __init__(self, kinds: Kinds, namespace: str) -> None:
         self._kinds = kinds
         self._namespace = namespace
-        self._max_objects = max_objects
-        self.object_count = 0
-        self._templates = Templates()
-
-    @property
-    def is_over_limit(self) -> bool:
-        """Whether there are too many objects. No further ones are unpacked then."""
-        return self.object_count > self._max_objects
-
-    def start_file(self) -> None:
-        """Forget the Templates of the previous file."""
         self._templates = Templates()
 
     def unpack(self, value: Any, place: Place, default_kind: str) -> Iterator[SingleObject | ReadResult]:
         """Yield the objects in a value, and a result for each thing that is left out, in the order of the file."""
         if not isinstance(value, dict):
             yield from self._describe_non_object(value, place)
-            return
-
-        self.object_count += 1
-        if self.is_over_limit:
             return
 
         kind = text_at(value, "kind") or default_kind or kubelet_kind(value)
@@ -81,10 +66,6 @@ class Unpacker:
             return
         if not isinstance(content.items, list):
             yield ReadResult(error=place.make_error("items is not a list"))
-            return
-
-        if self.object_count + len(content.items) > self._max_objects:
-            self.object_count += len(content.items)  # known without reading them
             return
 
         for index, item in enumerate(content.items):
