@@ -1,7 +1,7 @@
 """Reads and changes JSON values by path."""
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from typing import Any, Final
 
 Steps = tuple[str | int, ...]
@@ -34,6 +34,12 @@ def items_at(value: Any, *path: str) -> list[Any]:
     """Return the list at a path, empty if there is none."""
     items = at(value, path)
     return items if isinstance(items, list) else []
+
+
+def fields_at(value: Any, *path: str) -> dict[str, Any]:
+    """Return the object at a path, empty if there is none."""
+    fields = at(value, path)
+    return fields if isinstance(fields, dict) else {}
 
 
 class ShapeError(Exception):
@@ -111,6 +117,15 @@ def changed(value: Any, steps: Steps, new: Any) -> Any:
     else:
         copy[step] = new
     return copy
+
+
+def map_texts(value: Any, change: Callable[[str], Any], change_key: Callable[[str], str] = str) -> Any:
+    """Return a copy of a value in which each text is changed, at any depth."""
+    if isinstance(value, dict):
+        return {change_key(key): map_texts(inner, change, change_key) for key, inner in value.items()}
+    if isinstance(value, list):
+        return [map_texts(item, change, change_key) for item in value]
+    return change(value) if isinstance(value, str) else value
 
 
 def set_nested(tree: dict[Any, Any], steps: Iterable[str | int], new: Any) -> None:

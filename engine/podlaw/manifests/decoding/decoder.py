@@ -36,6 +36,7 @@ from podlaw.manifests.decoding.scalars import Scalar, json_value, key_text, numb
 from podlaw.manifests.files.compressed_files import compression_of
 from podlaw.manifests.files.dumps import advise_on_size, without_logs
 from podlaw.manifests.files.helm_output import without_helm_prose
+from podlaw.manifests.json_path import map_texts
 from podlaw.manifests.problems.reasons import MALFORMED, TOO_DEEP, TOO_LARGE
 
 REQUEST: Final = Limits(size=3 * 1024 * 1024, nodes=200_000)
@@ -378,15 +379,11 @@ def check_depth(text: str, most: int) -> None:
 
 def without_surrogates(value: Any) -> Any:
     """Replace lone surrogates, which UTF-8 cannot encode, as Go's decoder does."""
-    match value:
-        case str():
-            return value.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
-        case dict():
-            return {without_surrogates(key): without_surrogates(entry) for key, entry in value.items()}
-        case list():
-            return [without_surrogates(entry) for entry in value]
-        case _:
-            return value
+
+    def repair(text: str) -> str:
+        return text.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
+
+    return map_texts(value, repair, change_key=repair)
 
 
 def encode(value: Any) -> bytes:

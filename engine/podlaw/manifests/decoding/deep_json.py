@@ -11,6 +11,7 @@ import msgspec
 from podlaw.manifests.decoding.decoder import REQUEST
 from podlaw.manifests.decoding.least_counts import JSON_STRING
 from podlaw.manifests.decoding.plain_json import decode, is_within
+from podlaw.manifests.json_path import map_texts
 
 _BRACKETS: Final = re.compile(JSON_STRING.encode() + rb"|([\[{])|([\]}])", re.DOTALL)
 _OPENING, _CLOSING = 1, 2
@@ -62,12 +63,4 @@ def decode_deep(data: bytes) -> dict[str, Any]:
     """
     shallow, deep = split_deep(data)
     raw_by_placeholder = {f"{_MARK}{number}": msgspec.Raw(value) for number, value in enumerate(deep)}
-
-    def restore(value: Any) -> Any:
-        if isinstance(value, dict):
-            return {key: restore(inner) for key, inner in value.items()}
-        if isinstance(value, list):
-            return list(map(restore, value))
-        return raw_by_placeholder.get(value, value) if isinstance(value, str) else value
-
-    return dict(restore(decode(shallow)))
+    return dict(map_texts(decode(shallow), lambda text: raw_by_placeholder.get(text, text)))

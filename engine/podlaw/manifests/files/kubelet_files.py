@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import Any, Final
 
-from podlaw.manifests.json_path import Steps, at, children, path_text, text_at
+from podlaw.manifests.json_path import Steps, at, children, fields_at, path_text, text_at
 
 SUMMARY: Final = "Summary"
 """The kind that podlaw gives the output of a kubelet's /stats/summary, which has none."""
@@ -56,8 +56,7 @@ def _has_typical_key(value: Any, kind: str) -> bool:
 
 def needs_thresholds(summary: Any) -> bool:
     """Whether a summary has figures of the node itself. Those of Pods alone are compared with no threshold."""
-    measured = at(summary, ("node",))
-    return isinstance(measured, dict) and any(item and isinstance(item, dict | list) for item in measured.values())
+    return any(item and isinstance(item, dict | list) for item in fields_at(summary, "node").values())
 
 
 def configuration(value: dict[str, Any]) -> Any:

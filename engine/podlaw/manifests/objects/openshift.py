@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from typing import Any, Final
 
 from podlaw.manifests.decoding.decoder import ManifestError, decode
-from podlaw.manifests.json_path import ShapeError, at, changed, objects_at, text_at
+from podlaw.manifests.json_path import ShapeError, at, changed, map_texts, objects_at, text_at
 
 _AS_TEXT: Final = re.compile(r"\$\{(\w+)\}", re.ASCII)
 _AS_JSON: Final = re.compile(r"\$\{\{(\w+)\}\}", re.ASCII)
@@ -50,11 +50,7 @@ class Templates:
         return changed(value, _LABELS, object_labels | template_labels)
 
     def _substitute(self, value: Any) -> Any:
-        if isinstance(value, dict):
-            return {_AS_TEXT.sub(self._look_up, key): self._substitute(inner) for key, inner in value.items()}
-        if isinstance(value, list):
-            return list(map(self._substitute, value))
-        return self._substitute_text(value) if isinstance(value, str) else value
+        return map_texts(value, self._substitute_text, change_key=lambda key: _AS_TEXT.sub(self._look_up, key))
 
     def _substitute_text(self, value: str) -> Any:
         """Replace ``${NAME}`` by text. A value that is only ``${{NAME}}`` becomes JSON, such as a number."""

@@ -2,7 +2,7 @@
 
 from typing import Any, Final
 
-from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.json_path import at, fields_at, items_at, text_at
 from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.manifests.units.subjects import Owner
 
@@ -25,9 +25,7 @@ def has_expired_without_pods(owner: Owner) -> bool:
 
 def update_progress(workload: Any) -> str:
     """Return how far an unfinished update is, such as "2 new and 3 old"; "" if there is none."""
-    status = workload.get("status")
-    if not isinstance(status, dict):
-        return ""
+    status = fields_at(workload, "status")
     if not shipped_kinds().is_built_in_workload(workload) or "observedGeneration" not in status:
         return ""
     if workload.get("kind") not in ROLLING_KINDS:

@@ -26,7 +26,7 @@ import msgspec
 
 from podlaw.engine.syntax.api_fields import fields_of
 from podlaw.engine.values.records import Record
-from podlaw.manifests.json_path import ShapeError, at, changed, checked_at, object_at, objects_at, text_at
+from podlaw.manifests.json_path import ShapeError, at, changed, checked_at, fields_at, object_at, objects_at, text_at
 from podlaw.manifests.objects.kinds import Kinds, ObjectKind, shipped_kinds
 from podlaw.manifests.objects.names import UNSCHEDULED
 from podlaw.manifests.objects.pod_groups import PodGroup, has_end_condition, is_stopped, pod_groups, replica_failure
@@ -74,7 +74,7 @@ def _expand_workload(kind: ObjectKind, workload: Subject) -> Iterator[Subject]:
     owner = Owner(
         workload.kind,
         workload.name,
-        _read_labels(workload.value),
+        fields_at(workload.value, "metadata", "labels"),
         replica_failure(workload.value),
         has_name=workload.has_name,
         has_ended=has_end_condition(kind.entry, workload.value),
@@ -168,7 +168,7 @@ def ephemeral_claims(pod: Subject) -> Iterator[Subject]:
     except ShapeError:
         return  # the answer about the Pod reports the error
 
-    owner = pod.owner or Owner(pod.kind, pod.name, _read_labels(pod.value), has_name=pod.has_name)
+    owner = pod.owner or Owner(pod.kind, pod.name, fields_at(pod.value, "metadata", "labels"), has_name=pod.has_name)
     for number, volume in enumerate(volumes):
         template = at(volume, ("ephemeral", "volumeClaimTemplate"))
         if isinstance(template, dict):
@@ -176,11 +176,6 @@ def ephemeral_claims(pod: Subject) -> Iterator[Subject]:
             path = (*pod.path, "spec", "volumes", number, "ephemeral", "volumeClaimTemplate")
             claim = _create_claim(template, name, pod.namespace)
             yield replace(pod, kind=CLAIM, value=claim, owner=owner, path=path)
-
-
-def _read_labels(value: Any) -> dict[str, Any]:
-    labels = at(value, ("metadata", "labels"))
-    return labels if isinstance(labels, dict) else {}
 
 
 def _require_name(owner: Subject) -> str:
@@ -238,9 +233,7 @@ def _create_claims(owner: Subject, group: PodGroup, pod_name: str) -> list[tuple
 
 
 def _create_claim(template: dict[str, Any], name: str, namespace: str) -> dict[str, Any]:
-    metadata = template.get("metadata")
-    if not isinstance(metadata, dict):
-        metadata = {}
+    metadata = fields_at(template, "metadata")
     claim = {"apiVersion": "v1", "kind": CLAIM, "metadata": {**metadata, "name": name, "namespace": namespace}}
     if "spec" in template:
         claim["spec"] = template["spec"]

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from decimal import Decimal
 from typing import Any, Final, NamedTuple
 
-from podlaw.engine.values.quantity import QuantityError, from_json
+from podlaw.engine.values.quantity import try_parse
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import ShapeError, Steps, at, path_text, text_at
 from podlaw.manifests.objects.kinds import Kinds, ObjectKind
@@ -34,21 +34,13 @@ def _is_whole(value: Any, bits: int) -> bool:
     return is_number and -(2 ** (bits - 1)) <= value < 2 ** (bits - 1) and value == int(value)
 
 
-def _is_quantity(value: Any) -> bool:
-    try:
-        from_json(str(value) if isinstance(value, Decimal) else value)
-    except QuantityError:
-        return False
-    return True
-
-
 _TYPES: Final[dict[str, tuple[Callable[[Any], bool], str]]] = {
     "int32": (lambda value: _is_whole(value, 32), "a whole number of 32 bits"),
     "int64": (lambda value: _is_whole(value, 64), "a whole number"),
     "int32 or string": (lambda value: isinstance(value, str) or _is_whole(value, 32), "a whole number or a string"),
     "boolean": (lambda value: isinstance(value, bool), "true or false"),
     "string": (lambda value: isinstance(value, str), "a string"),
-    "quantity": (_is_quantity, "a quantity such as 500m or 2Gi"),
+    "quantity": (lambda value: try_parse(value) is not None, "a quantity such as 500m or 2Gi"),
     "mapping": (lambda value: isinstance(value, dict), "a mapping"),
     "list": (lambda value: isinstance(value, list), "a list"),
 }

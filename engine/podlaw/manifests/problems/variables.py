@@ -16,7 +16,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.json_path import Steps, changed, children, path_text, text_at
+from podlaw.manifests.json_path import Steps, changed, leaves, path_text, text_at
 from podlaw.manifests.units.subjects import LIMITING, POD, Subject
 
 HAS_VARIABLES: Final = "manifest/variable"
@@ -84,18 +84,11 @@ def known_part(subject: Subject, roles: Roles) -> KnownPart:
 
 
 def _drop_fields(subject: Subject, roles: Roles) -> Subject:
-    for path in _find_dropped_fields(subject.value, roles):
-        subject = replace(subject, value=changed(subject.value, path, None))
+    """Leave out each field with the role ``dropped`` that has a variable."""
+    for path, value in leaves(subject.value):
+        if roles.get(str(path[-1])) == "dropped" and ANY_VARIABLE.search(str(value)):
+            subject = replace(subject, value=changed(subject.value, path, None))
     return subject
-
-
-def _find_dropped_fields(value: Any, roles: Roles, path: Steps = ()) -> Iterator[Steps]:
-    """Yield the path of each variable under a key with the role ``dropped``."""
-    for step, inner in children(value):
-        if isinstance(inner, dict | list):
-            yield from _find_dropped_fields(inner, roles, (*path, step))
-        elif roles.get(str(step)) == "dropped" and ANY_VARIABLE.search(str(inner)):
-            yield *path, step
 
 
 def _replace_name(subject: Subject, path: Steps, name: str, variable: str) -> Subject:

@@ -18,7 +18,7 @@ from itertools import product
 from typing import Any, Final, NamedTuple
 
 from podlaw.engine.input_adapter import NOT_CHECKED as NOT_CHECKED_RULE
-from podlaw.manifests.json_path import at, changed, items_at, text_at
+from podlaw.manifests.json_path import at, changed, fields_at, items_at, text_at
 from podlaw.manifests.objects.creators import creator_of
 from podlaw.manifests.objects.kinds import group_of, parent_kinds
 from podlaw.manifests.objects.names import ObjectName, controller_references, object_name, owner_of
@@ -446,7 +446,5 @@ def _with_usage(quota: Subject, used: Any) -> Subject:
     """Return a ResourceQuota with the usage of an earlier version; a resource that is new in it keeps its own."""
     if not isinstance(used, dict):
         return quota
-    present = at(quota.value, ("status", "used"))
-    if isinstance(present, dict):
-        used = present | used
+    used = fields_at(quota.value, "status", "used") | used
     return replace(quota, value=changed(quota.value, ("status", "used"), used))

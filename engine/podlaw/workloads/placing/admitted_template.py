@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from podlaw.engine.values.quantity import Quantity, try_parse
-from podlaw.manifests.json_path import at, changed, items_at, steps_of, text_at
+from podlaw.manifests.json_path import at, changed, fields_at, items_at, steps_of, text_at
 from podlaw.manifests.units.subjects import Subject, containers
 
 
@@ -68,7 +68,7 @@ def admit_like(template: Subject, pod: Any, stored: Any, *, has_limit_ranges: bo
         name = text_at(container, "name")
         if name not in running or name not in originals:
             continue
-        for resource in _list_requests(running[name]):
+        for resource in fields_at(running[name], "resources", "requests"):
             request = _Request(
                 written=_find_request(container, resource),
                 original=_find_request(originals[name], resource),
@@ -102,11 +102,6 @@ def find_added_containers(pod: Any, template: Any) -> list[tuple[str, Any]]:
 
 def _by_name(pod: Any) -> dict[str, Any]:
     return {text_at(container, "name"): container for container in containers(pod).values()}
-
-
-def _list_requests(container: Any) -> list[str]:
-    requests = at(container, ("resources", "requests"))
-    return list(requests) if isinstance(requests, dict) else []
 
 
 def _find_request(container: Any, resource: str) -> Quantity | None:
