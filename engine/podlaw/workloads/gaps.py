@@ -23,7 +23,9 @@ def mark_gaps(documents: Documents, has_house_rules: Callable[[], bool]) -> list
     gaps = [notice.gap for notice in documents.unchecked if notice.gap]
     if not gaps:
         return documents.unchecked
-    constrained = _list_constrained_namespaces(documents).union(*(gap.constraints for gap in gaps))
+    constrained = set(documents.units[0].constrained_namespaces).union(*(gap.constraints for gap in gaps))
+    for unit in documents.units:  # a cluster or an audit may have added constraints to those of the files
+        constrained |= unit.state.limited_namespaces()
     occupied = set(documents.units[0].occupied_namespaces).union(*(gap.workloads for gap in gaps))
 
     def fails(gap: Gap) -> bool:
@@ -67,15 +69,6 @@ def is_settled(notice: Notice, documents: Documents) -> bool:
     if notice.gap:
         names += [GAP, UNAPPLIED_CONSTRAINTS] if notice.gap.constraints else [GAP]
     return any(name in documents.ignored for name in names)
-
-
-def _list_constrained_namespaces(documents: Documents) -> set[str]:
-    """Return where the constraints of the files can be, and those that a cluster or an audit has added since."""
-    namespaces = set(documents.units[0].constrained_namespaces)
-    for unit in documents.units:
-        for by_namespace in (unit.state.limit_ranges, unit.state.quotas):
-            namespaces.update(name for name, constraints in by_namespace.items() if constraints)
-    return namespaces
 
 
 def _may_meet(namespaces: Collection[str], others: Collection[str]) -> bool:

@@ -16,7 +16,7 @@ from podlaw.workloads.answer import Answer, Ask, require_decided
 from podlaw.workloads.namespace_answers import with_namespaces
 from podlaw.workloads.namespace_findings import CONTROLLERS
 from podlaw.workloads.namespaces import Namespaces
-from podlaw.workloads.single_objects import answers_for_versions
+from podlaw.workloads.single_objects import answer_unit
 from podlaw.workloads.tool_comparison import ToolComparison
 
 NEW_NAME: Final = "resources"
@@ -58,7 +58,7 @@ def quota_needs(
     unit: Documents, versions: ClusterVersions, ask: Ask, nodes: int
 ) -> tuple[list[NamespaceNeeds], list[Answer]]:
     """Return what the namespaces of a unit need, and the answers under the ResourceQuotas that provide it."""
-    evaluate_alone = partial(answers_for_versions, versions=[versions], options=pb.EvaluateRequest(), ask=ask)
+    evaluate_alone = partial(answer_unit, versions=versions, options=pb.EvaluateRequest(), ask=ask)
 
     def evaluate(documents: Documents) -> Iterator[Answer]:
         return with_namespaces(evaluate_alone(documents), documents, ask, nodes)

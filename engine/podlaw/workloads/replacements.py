@@ -27,7 +27,7 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, split_by_unit
 from podlaw.workloads.namespace_request import read_quota_usage
 from podlaw.workloads.old_defaults import keep_defaults, without_defaults
-from podlaw.workloads.single_objects import answers_for_versions
+from podlaw.workloads.single_objects import answer_unit
 from podlaw.workloads.unit_versions import versions_of_units
 
 WITHOUT_DEFAULTS: Final = "Stored Pods count without the defaults that they once got."
@@ -109,6 +109,6 @@ class Replacements:
         key = encode_key((pod.namespace, pod.may_exist, pod.unchecked, value))
         if key not in self._answers:
             new = replace(pod, value={"apiVersion": "v1", "kind": POD, **value})
-            alone = self._unit.with_state(replace(self._unit.state), [new])
-            (self._answers[key],) = answers_for_versions(alone, [self._versions], self._options, self._ask)
+            alone = self._unit.with_state(replace(self._unit.state, other_units=()), [new])
+            (self._answers[key],) = answer_unit(alone, self._versions, self._options, self._ask)
         return self._answers[key]

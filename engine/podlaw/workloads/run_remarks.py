@@ -12,6 +12,7 @@ from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
 from podlaw.messages.requests.nearest_version import NEAREST_VERSION
 from podlaw.workloads.answer import Answer
+from podlaw.workloads.ignoring import drop_ignored
 
 _NONE_FOUND: Final = "No LimitRange was found: to check against those of your cluster, add their file to -f."
 _NONE_APPLIED: Final = "No LimitRange was applied: add one for these namespaces to -f"
@@ -52,16 +53,12 @@ def lift_version_notices(answers: Sequence[Answer], documents: Documents) -> lis
     results = []
     notices: dict[str, None] = {}
     for answer in answers:
-        repeated = [finding for finding in answer.findings if finding.name == NEAREST_VERSION]
+        repeated = [finding.summary for finding in answer.findings if finding.name == NEAREST_VERSION]
+        notices |= dict.fromkeys(repeated)
         if answer.verdict is None or not repeated:
             results.append(answer)
-            continue
-
-        verdict = deepcopy(answer.verdict)
-        for finding in repeated:
-            notices[finding.summary] = None
-            verdict.findings.remove(finding)
-        results.append(replace(answer, verdict=verdict))
+        else:
+            results.append(replace(answer, verdict=drop_ignored(deepcopy(answer.verdict), {NEAREST_VERSION})))
 
     documents.warnings += [warning for warning in map(version_warning, notices) if warning not in documents.warnings]
     return results

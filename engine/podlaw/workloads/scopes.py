@@ -66,10 +66,9 @@ def _join_units(namespace: SharedNamespace) -> Documents:
         state.used_by_replacements.setdefault(name, {}).update(unit.state.used_by_replacements.get(name, {}))
         state.missing_objects |= unit.state.missing_objects
         joined.state.surroundings |= unit.state.surroundings
-        for kind in LIMITING:
-            for constraint in unit.state.constraints_in(name, kind):
-                if not any(other.is_apart_from(constraint) for other in units):
-                    state.add_stored(constraint)
+        for constraint in unit.state.all_constraints_in(name):
+            if not any(other.is_apart_from(constraint) for other in units):
+                state.add_stored(constraint)
 
     # A unit that lacks one of the quotas was evaluated without it, so what its objects use of that quota is unknown.
     quotas = {quota.name for quota in state.constraints_in(name, QUOTA)}

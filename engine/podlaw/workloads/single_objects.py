@@ -38,23 +38,10 @@ def single_answers(
     node: pb.NodeState | None = None,
 ) -> Iterator[Answer]:
     """Yield the answer for each subject, in order. The ``node`` only helps to choose the Kubernetes version."""
-    yield from answers_for_versions(documents, versions_of_units(documents, options, node), options, ask, follow_ups)
-
-
-def answers_for_versions(
-    documents: Documents,
-    versions: Sequence[ClusterVersions],
-    options: pb.EvaluateRequest,
-    ask: Ask,
-    follow_ups: Sequence[pb.EvaluateRequest] = (),
-) -> Iterator[Answer]:
-    """Like :func:`single_answers`, for a caller that has chosen the versions of each unit."""
     with_classes = [unit.state for unit in documents.units if unit.state.classes_of(STORAGE_CLASS)]
-    for unit, cluster in zip(documents.units, versions, strict=True):
+    for unit, versions in zip(documents.units, versions_of_units(documents, options, node), strict=True):
         unit.state.other_units = with_classes
-        unit_options = _for_version(options, cluster.control_plane)
-        unit_follow_ups = [_for_kubelet(question, cluster) for question in follow_ups]
-        yield from _answer_unit(unit, unit_options, ask, unit_follow_ups, cluster.control_plane)
+        yield from answer_unit(unit, versions, options, ask, follow_ups)
 
 
 def empty_answer(subject: Subject, unit: Documents) -> Answer:
@@ -84,14 +71,16 @@ def _for_version(options: pb.EvaluateRequest, version: Version) -> pb.EvaluateRe
     return request
 
 
-def _answer_unit(
+def answer_unit(
     documents: Documents,
+    versions: ClusterVersions,
     options: pb.EvaluateRequest,
     ask: Ask,
-    follow_ups: Sequence[pb.EvaluateRequest],
-    version: Version,
+    follow_ups: Sequence[pb.EvaluateRequest] = (),
 ) -> Iterator[Answer]:
-    """Yield the single answer for each subject of one unit."""
+    """Yield the single answer for each subject of one unit, whose versions the caller has chosen."""
+    options = _for_version(options, versions.control_plane)
+    follow_ups = [_for_kubelet(question, versions) for question in follow_ups]
     for subject, response in _ask_admissions(documents, options, ask, has_follow_ups=bool(follow_ups)):
         limit_ranges = documents.around(subject)
         quotas = documents.quotas_of(subject)
@@ -120,7 +109,7 @@ def _answer_unit(
             unit=documents.name,
             after_changes=response.after_changes if response.HasField("after_changes") else None,
             without_cuts=response.without_cuts if response.HasField("without_cuts") else None,
-            version=version,
+            version=versions.control_plane,
             sidecar_warnings=sidecar_warnings,
         )
 

@@ -8,7 +8,7 @@ from podlaw.messages.requests.cluster_versions import ClusterVersions, choose_ve
 from podlaw.messages.requests.upgrade_start import UpgradeStart, start_of_upgrade
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
-from podlaw.workloads.placing.node_files import first_node, node_files
+from podlaw.workloads.placing.node_files import given_node, node_files
 
 
 def versions_of_units(
@@ -16,10 +16,8 @@ def versions_of_units(
 ) -> list[ClusterVersions]:
     """Return the versions of each unit."""
     return [
-        choose_versions(
-            named=options.kubernetes, server=options.control_plane, nodes=nodes or [first_node(unit, state)]
-        )
-        for unit, nodes in zip(documents.units, nodes_of_units(documents), strict=True)
+        choose_versions(named=options.kubernetes, server=options.control_plane, nodes=nodes or [given_node(state)])
+        for nodes in nodes_of_units(documents)
     ]
 
 

@@ -29,7 +29,7 @@ def note_unknown_creators(
     @cache
     def is_limited(namespace: str, *, is_guess: bool) -> bool:
         # An object that names no namespace may be for the whole cluster, and create Pods anywhere.
-        if is_guess and any(any(state.limit_ranges.values()) or any(state.quotas.values()) for state in states):
+        if is_guess and any(state.limited_namespaces() for state in states):
             return True
         if any(state.all_constraints_in(namespace) or state.missing_constraints_in(namespace) for state in states):
             return True

@@ -71,13 +71,6 @@ def is_replaced_already(pod: Any) -> bool:
     return has_replica_set and bool(text_at(pod, "metadata", "deletionTimestamp"))
 
 
-def without_ephemeral_containers(pod: Any) -> Any:
-    """Return a stored Pod without the containers of `kubectl debug`. A new Pod keeps them, and is rejected."""
-    if is_stored(pod) and items_at(pod, "spec", "ephemeralContainers"):
-        return changed(pod, ("spec", "ephemeralContainers"), None)
-    return pod
-
-
 def without_empty_overhead(pod: Any) -> Any:
     """Drop ``overhead: {}``, which Kubernetes' Java client writes everywhere, from a stored Pod or a template.
 
@@ -88,7 +81,11 @@ def without_empty_overhead(pod: Any) -> Any:
 
 def as_created(pod: Any) -> Any:
     """Return a stored Pod without what its creation cannot have had. A new Pod stays as it is."""
-    return without_empty_overhead(without_ephemeral_containers(pod)) if is_stored(pod) else pod
+    if not is_stored(pod):
+        return pod
+    if items_at(pod, "spec", "ephemeralContainers"):  # `kubectl debug` has added them; a new Pod is rejected for them
+        pod = changed(pod, ("spec", "ephemeralContainers"), None)
+    return without_empty_overhead(pod)
 
 
 def as_replaced(pod: Any) -> dict[str, Any]:

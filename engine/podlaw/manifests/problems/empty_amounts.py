@@ -26,14 +26,6 @@ def find_empty_amounts(value: Any) -> list[Steps]:
     return [path for path in empty if roles.get(str(path[-1])) != "amounts"]  # not a `limits:` indented too far
 
 
-def drop_empty_amounts(value: Any) -> Any:
-    """Return such an object as `kubectl apply` sends it; the same object if all its amounts have values."""
-    for parent in {path[:-1] for path in find_empty_amounts(value)}:
-        amounts = {resource: amount for resource, amount in at(value, parent).items() if amount is not None}
-        value = changed(value, parent, amounts)
-    return value
-
-
 def as_applied(subject: Subject) -> Subject:
     """Return a subject as `kubectl apply` sends it; the same subject if nothing changes, or Helm sends it."""
     return subject if is_sent_by_helm(subject) else as_sent_by_kubectl(subject)
@@ -43,7 +35,10 @@ def as_sent_by_kubectl(subject: Subject) -> Subject:
     """Return a subject without its empty amounts, even if it comes from a chart."""
     if subject.kind not in KINDS:
         return subject
-    value = drop_empty_amounts(subject.value)
+    value = subject.value
+    for parent in {path[:-1] for path in find_empty_amounts(value)}:
+        amounts = {resource: amount for resource, amount in at(value, parent).items() if amount is not None}
+        value = changed(value, parent, amounts)
     return subject if value is subject.value else replace(subject, value=value)
 
 

@@ -1,7 +1,6 @@
 """Hints for input whose constraints and workloads are in different namespaces, often because ``-n`` was forgotten."""
 
 from collections.abc import Collection, Iterable, Sequence
-from itertools import chain
 from typing import Final
 
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE, may_be_same
@@ -14,7 +13,7 @@ _MAX_NAMES: Final = 3
 
 def suggest_namespaces(state: ClusterState) -> set[str]:
     """Return the namespaces with constraints; none if some constraints apply in ``default``."""
-    limited = {name for name, constraints in chain(state.limit_ranges.items(), state.quotas.items()) if constraints}
+    limited = state.limited_namespaces()
     if "default" in limited or EVERYWHERE in limited:
         return set()
     return {name for name in limited if not VARIABLE.search(name)}

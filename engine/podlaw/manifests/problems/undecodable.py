@@ -72,7 +72,7 @@ def undecodable(subject: Subject, kinds: Kinds) -> Iterator[Undecodable]:
 
 def is_cluster_input(subject: Subject) -> bool:
     """Whether an object is a Namespace, class or Node. Answers depend on these, but they get none of their own."""
-    return is_surrounding(subject) or (subject.kind == "Node" and is_of(subject.value, ("",)))
+    return is_surrounding(subject) or (subject.kind == "Node" and is_of(subject.value, ""))
 
 
 def wrong_types_in_templates(kind: ObjectKind, workload: dict[str, Any], kinds: Kinds) -> Iterator[Undecodable]:

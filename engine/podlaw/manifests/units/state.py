@@ -117,7 +117,7 @@ class ClusterState:
         if is_surrounding(subject):
             self.surroundings[subject.kind, subject.name] = subject.value
             self._default_classes.clear()
-        elif subject.kind in LIMITING and is_of(subject.value, ("",)):
+        elif subject.kind in LIMITING and is_of(subject.value, ""):
             self._add_constraint(subject)
         else:
             self.add_controller(subject)
@@ -208,6 +208,10 @@ class ClusterState:
     def all_constraints_in(self, namespace: str) -> list[Subject]:
         """Return both the LimitRanges and the ResourceQuotas of a namespace."""
         return [constraint for kind in LIMITING for constraint in self.constraints_in(namespace, kind)]
+
+    def limited_namespaces(self) -> set[str]:
+        """Return the namespaces that have a LimitRange or ResourceQuota."""
+        return {name for name, constraints in (*self.limit_ranges.items(), *self.quotas.items()) if constraints}
 
     def constraints_of(self, subject: Subject, kind: str) -> list[Subject]:
         """Return the LimitRanges or ResourceQuotas to send with a subject. If it is a constraint, it is sent alone."""
@@ -406,15 +410,13 @@ def written_names_in_inputs(kind: str, written_names: Mapping[str, str]) -> dict
 
 def is_surrounding(subject: Subject) -> bool:
     """Whether an object is a Namespace or a class."""
-    return subject.kind in SURROUNDINGS and is_of(subject.value, (SURROUNDINGS[subject.kind],))
+    return subject.kind in SURROUNDINGS and is_of(subject.value, SURROUNDINGS[subject.kind])
 
 
-def is_of(value: Mapping[str, Any], groups: tuple[str, ...]) -> bool:
-    """Whether an object belongs to one of the API groups; an object without ``apiVersion`` does."""
+def is_of(value: Mapping[str, Any], group: str) -> bool:
+    """Whether an object belongs to an API group; an object without ``apiVersion`` does."""
     version = value.get("apiVersion")
-    if not isinstance(version, str):
-        return bool(groups)
-    return group_of(version) in groups
+    return not isinstance(version, str) or group_of(version) == group
 
 
 def _placed_with(subject: Subject, constraint: Subject) -> Any:

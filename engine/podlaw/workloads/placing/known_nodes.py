@@ -21,7 +21,7 @@ from podlaw.messages.responses.outcome import lacks_statistics
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
 from podlaw.workloads.placing.large_nodes import MAX_SINGLY, Residents
-from podlaw.workloads.placing.node_files import NodeManifests, first_node
+from podlaw.workloads.placing.node_files import NodeManifests, given_node
 from podlaw.workloads.placing.pod_identity import PodKey, PodNames, bound_node, pod_key
 from podlaw.workloads.placing.shortcuts import shortcuts_for
 from podlaw.workloads.placing.stored_templates import StoredTemplates
@@ -90,7 +90,7 @@ class NodeCollector:
             self._add_node(nodes, Node(name, manifest, state))
 
         if not manifests:
-            manifest = first_node(self._unit, given)
+            manifest = given_node(given)
             state = _start_state(given, is_first=True)
             files.add_to(state, "")
             self._add_node(nodes, Node(text_at(manifest, "metadata", "name"), manifest, state))

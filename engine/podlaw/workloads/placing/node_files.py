@@ -45,17 +45,15 @@ class NodeManifests(NamedTuple):
             state.kubelet_config = encode(self.configuration.value).decode()
 
 
-def first_node(unit: Documents, state: pb.NodeState | None) -> Any:
-    """Return the first Node among the objects, or else that of the state; None if there is none."""
-    if nodes := node_files(unit).nodes:
-        return nodes[0].value
+def given_node(state: pb.NodeState | None) -> Any:
+    """Return the Node in the caller's state; None if there is none."""
     return read(state.node, "", _NODE, []) if state is not None and state.HasField("node") else None
 
 
 def node_files(unit: Documents) -> NodeManifests:
     """Return the files about nodes in a unit, with remarks about those that are not used."""
     objects = unit.state.objects
-    nodes = [node for node in objects if node.kind == _NODE and is_of(node.value, ("",))]
+    nodes = [node for node in objects if node.kind == _NODE and is_of(node.value, "")]
     summaries, remarks = _match_summaries(objects, {node.name for node in nodes})
 
     configurations = []

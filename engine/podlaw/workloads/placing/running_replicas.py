@@ -12,9 +12,9 @@ from typing import Any, NamedTuple
 
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.objects.names import workload_name
-from podlaw.manifests.objects.pod_groups import condition, has_ended
+from podlaw.manifests.objects.pod_groups import condition, has_ended, is_active
 from podlaw.manifests.objects.stored_pods import is_stored
-from podlaw.manifests.units.subjects import POD, Owner, Subject
+from podlaw.manifests.units.subjects import POD, ObjectKey, Owner, Subject
 from podlaw.workloads.placing.admitted_template import AdmittedTemplate, admit_like, find_added_containers
 from podlaw.workloads.placing.known_nodes import KnownNodes, Node
 from podlaw.workloads.placing.node_eligibility import may_use, runs_on
@@ -22,9 +22,6 @@ from podlaw.workloads.placing.node_room import to_numbers
 from podlaw.workloads.placing.node_trials import NodeTrials
 from podlaw.workloads.placing.pod_identity import PodKey, bound_node, is_daemon, pod_key
 from podlaw.workloads.placing.template_changes import differs_beyond_admission, is_made_from, is_same_template
-
-_WorkloadKey = tuple[str, str, str]
-"""The kind, namespace and name of a workload."""
 
 
 class Replica(NamedTuple):
@@ -53,7 +50,7 @@ class RunningReplicas:
         self._trials = trials
         self._stored_templates = nodes.stored_templates
 
-        self._by_workload: dict[_WorkloadKey, dict[PodKey, Replica]] = defaultdict(dict)
+        self._by_workload: dict[ObjectKey, dict[PodKey, Replica]] = defaultdict(dict)
         for node in nodes.by_name.values():
             for pod in node.pods:
                 if _runs_on(pod, node):
@@ -63,7 +60,7 @@ class RunningReplicas:
         # The files may also have Pods of Nodes that they lack.
         pods = trials.list_plain_pods()
         pods += [pod for node in nodes.by_name.values() for pod in node.pods]
-        self._bound_but_unready: dict[_WorkloadKey, set[PodKey]] = defaultdict(set)
+        self._bound_but_unready: dict[ObjectKey, set[PodKey]] = defaultdict(set)
         for pod in filter(_is_bound_but_unready, pods):
             for workload in find_workloads(pod):
                 self._bound_but_unready[workload].add(pod_key(pod))
@@ -138,13 +135,13 @@ def _runs_on(pod: Any, node: Node) -> bool:
 
 
 def _is_bound_but_unready(pod: Any) -> bool:
-    if not bound_node(pod) or has_ended(pod) or at(pod, ("metadata", "deletionTimestamp")):
+    if not bound_node(pod) or not is_active(pod):
         return False
     # If an export lacks the condition, its running Pods may be the ready ones.
     return bool(condition(pod, "Ready", "False")) or text_at(pod, "status", "phase") == "Pending"
 
 
-def find_workloads(pod: Any) -> Iterator[_WorkloadKey]:
+def find_workloads(pod: Any) -> Iterator[ObjectKey]:
     """Yield the workload of a Pod, such as a Deployment, and its direct owners, such as a ReplicaSet."""
     namespace, _ = pod_key(pod)
     workload = workload_name(pod, POD)
