@@ -1,5 +1,6 @@
 """Tells clusters apart: the destinations of Argo CD and Flux, and the sources of exports."""
 
+from collections.abc import Callable, Set
 from itertools import product
 from typing import Final
 
@@ -51,15 +52,13 @@ def require_one_cluster(documents: Documents) -> None:
                 raise ManifestError(error)
 
 
-def are_apart(unit: Documents, other: Documents) -> bool:
-    """Whether two units are certainly in different clusters."""
-    if not unit.clusters or not other.clusters:
-        return False
-    return all(are_different(first, second) for first, second in product(unit.clusters, other.clusters))
-
-
 def are_different(first: str, second: str) -> bool:
     """Whether two names of destinations stand for two clusters."""
     # A name and a URL may stand for the same cluster. Only the local one is known in both forms.
     are_comparable = LOCAL in (first, second) or ("://" in first) == ("://" in second)
     return are_comparable and first != second
+
+
+def are_apart(first: Set[str], second: Set[str], differ: Callable[[str, str], bool] = are_different) -> bool:
+    """Whether two sets of clusters are both known, and each of the first differs from each of the second."""
+    return bool(first and second) and all(differ(*pair) for pair in product(first, second))

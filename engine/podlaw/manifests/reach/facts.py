@@ -9,12 +9,12 @@ clusters       they go to Flux clusters that each have a bootstrap Kustomization
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Iterable
+from collections.abc import Hashable, Iterable
 from functools import cache
-from itertools import product
 
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE, may_be_same
 from podlaw.manifests.problems.variables import VARIABLE
+from podlaw.manifests.reach.clusters import are_apart
 from podlaw.manifests.reach.folder_names import split_path, words_in
 from podlaw.manifests.reach.positions import Constraint, Layout, Position, Workloads
 from podlaw.manifests.units.contents import Documents
@@ -68,7 +68,7 @@ class Reach:
             return False
         if self.layout.are_listed_apart(second.unit, first.unit):
             return True
-        in_other_clusters = differ_in_clusters(first, second, self.layout.deployments.are_different)
+        in_other_clusters = are_apart(first.clusters, second.clusters, self.layout.deployments.are_different)
         return in_other_clusters or self._share_object(first, second)
 
     def _share_object(self, first: Position, second: Position) -> bool:
@@ -135,12 +135,6 @@ class Reach:
 def are_disjoint(first: frozenset[str], second: frozenset[str]) -> bool:
     """Whether both name environments, and none in common."""
     return bool(first and second) and first.isdisjoint(second)
-
-
-def differ_in_clusters(first: Position, second: Position, are_different: Callable[[str, str], bool]) -> bool:
-    """Whether both have known clusters, and each of the first differs from each of the second."""
-    pairs = list(product(first.clusters, second.clusters))
-    return bool(pairs) and all(are_different(*pair) for pair in pairs)
 
 
 def _list_definitions(unit: Documents) -> dict[ObjectKey, Subject]:

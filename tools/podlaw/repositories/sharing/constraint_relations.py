@@ -58,7 +58,7 @@ def judge_relation(unit: Documents, definition: Definition, index: UnitIndex) ->
     """Return whether a constraint of another unit, or of an unused file, is in the cluster of a unit."""
     owner = definition.owner
     is_for_other_environment = definition.constraint.file in unit.foreign_paths or owner.name in unit.foreign_paths
-    if is_for_other_environment or are_apart(unit, owner):
+    if is_for_other_environment or are_apart(unit.clusters, owner.clusters):
         return Relation.APART
 
     clues = _Clues(unit, definition, index)

@@ -58,7 +58,8 @@ class Tenant(Record, frozen=True, eq=False):
 
     def can_share_cluster(self, other: Tenant) -> bool:
         """Whether both can be in one cluster, so that they count against the same quotas."""
-        if self.is_variant_of(other) or are_apart(self.unit, other.unit) or self.stands_alone or other.stands_alone:
+        in_other_clusters = are_apart(self.unit.clusters, other.unit.clusters)
+        if self.is_variant_of(other) or in_other_clusters or self.stands_alone or other.stands_alone:
             return False
 
         have_same_quotas = self.quotas == other.quotas
