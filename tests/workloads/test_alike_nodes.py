@@ -8,7 +8,7 @@ import pytest
 from podlaw.manifests.json_path import changed
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.local_client import LocalClient
-from podlaw.workloads.placing import alike_nodes
+from podlaw.workloads.placing import daemon_placement
 from tests.places import ROOT
 from tests.workloads.workers import agent, place, replica, worker
 
@@ -41,7 +41,7 @@ def test_a_node_that_differs_gets_its_own_answer(policy, others):
 def test_all_that_the_shipped_rules_read_is_compared():
     unchecked = json.loads((ROOT / "clients/go-webhook/fields.json").read_text())["node"]
     unchecked["metadata"]["labels"] = {"kubernetes.io/os": None}  # the Pod is tried only on Nodes that it selects
-    for *parents, name in alike_nodes.FIELDS_OF_FIT:
+    for *parents, name in daemon_placement.FIELDS_OF_FIT:
         fields = unchecked
         for parent in parents:
             fields = fields[parent]

@@ -2,25 +2,38 @@
 
 Suppose that a namespace has a ResourceQuota, a Service and a Deployment. These are its *members*
 (:mod:`namespace_members`). They go to the rules in one request (:mod:`namespace_question`), which add up the replicas
-against the quota. Each finding then goes back to the member that it is about (:mod:`namespace_routing`).
+against the quota. Each finding then goes back to the member that it is about.
+
+The rules name an object by its path in the request. For a namespace with three members, these are the paths:
+
+    resourceQuotas[0], limitRanges[0]   its constraints
+    objects[0] to objects[2]            the members, in order
+    objects[3] and later                stand-ins for workloads that cannot be evaluated, and the Namespace itself
 """
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence, Set
 from copy import deepcopy
 from itertools import chain
+from typing import Final
 
+from podlaw.engine.verdict import UNDECIDED_RULE, UNKNOWN_VARIABLE, is_undecided_check
 from podlaw.manifests.objects.names import workload_title
 from podlaw.manifests.objects.stored_pods import is_existing_pod, is_stored
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import EVERYWHERE
-from podlaw.manifests.units.subjects import CLAIM, KINDS, QUOTA, Subject
+from podlaw.manifests.units.subjects import CLAIM, KINDS, LIMIT_RANGE, LIMITING, QUOTA, Subject
+from podlaw.messages.responses.undecided import is_about_unreadable_field
+from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion, read_conclusion
-from podlaw.workloads.namespace_findings import add_lacking_quota
+from podlaw.workloads.namespace_findings import WHOLE_NAMESPACE, add_lacking_quota, parse_request_path
 from podlaw.workloads.namespace_members import Member, MemberIndex
 from podlaw.workloads.namespace_question import NamespaceQuestion
 from podlaw.workloads.namespace_request import NEEDS
-from podlaw.workloads.namespace_routing import report_finding, route_finding, set_aside_malformed
+from podlaw.workloads.past_objects import find_past
 from podlaw.workloads.resize_check import check_resizes
+
+_NOT_CHECKED: Final = "notChecked"
+_CONSTRAINT_KINDS: Final = {"resourceQuotas": QUOTA, "limitRanges": LIMIT_RANGE}
 
 
 class Namespaces:
@@ -112,7 +125,7 @@ class Namespaces:
         try:
             verdict = question.send(question.build_objects())
         except RefusedQuestion as refused:
-            well_formed = set_aside_malformed(question.members, refused)
+            well_formed = _set_aside_malformed(question.members, refused)
             if may_retry and len(well_formed) < len(question.members):
                 return self._evaluate(question._replace(members=well_formed), may_retry=False)
             _mark_all_unchecked(question.members, refused)
@@ -121,8 +134,8 @@ class Namespaces:
         needs = list(read_conclusion(verdict, NEEDS, []))
         for finding in verdict.findings:
             add_lacking_quota(finding, needs)
-            if member := route_finding(finding, question, self._members):
-                report_finding(finding, member, self.unit.ignored)
+            if member := _route_finding(finding, question, self._members):
+                _report_finding(finding, member, self.unit.ignored)
         check_resizes(question, verdict)
         return needs
 
@@ -154,3 +167,64 @@ def _mark_all_unchecked(members: Iterable[Member], refused: RefusedQuestion) -> 
     reason = ": ".join(filter(None, refused.errors[0]))
     for member in members:
         member.why_not_checked = f"its namespace as a whole could not be evaluated: {reason}"
+
+
+def _route_finding(finding: pb.Finding, question: NamespaceQuestion, index: MemberIndex) -> Member | None:
+    """Return the member to report a finding with; None if the finding is to be dropped.
+
+    A finding about no single member gets the namespace into its summary, and goes to the last most suitable member.
+    """
+    namespace, members = question.namespace, question.members
+    if path := parse_request_path(finding.root):
+        if path.input in _CONSTRAINT_KINDS:
+            constraints = question.state.constraints_in(namespace, _CONSTRAINT_KINDS[path.input])
+            return index.find_or_add(constraints[path.position])
+        if path.position < len(members):
+            return members[path.position]
+        is_about_namespace = finding.rule.house and finding.object.name == namespace
+        if not is_about_namespace:
+            return None  # of a stand-in, the rules saw only the name
+
+    finding.summary = f"namespace {namespace}: {finding.summary}"
+    if finding.rule.house:
+        finding.explanation.more[WHOLE_NAMESPACE] = namespace
+    past = find_past([answer for member in question.all_members for answer in member.answers])
+    return max(reversed(members), key=lambda member: _suitability(member, past))
+
+
+def _suitability(member: Member, past: Set[Answer]) -> tuple[bool, ...]:
+    """Rank a member for a finding about its namespace. Earlier criteria count more: an admitted workload is best."""
+    has_no_errors = all(answer.verdict is not None for answer in member.answers)
+    can_fail = past.isdisjoint(member.answers)  # what has ended fails no run
+    is_admitted = has_no_errors and not any(answer.refused for answer in member.answers)
+    is_evaluated = bool(member.answers)
+    is_constraint = member.subject.kind in LIMITING
+    return has_no_errors, can_fail, is_admitted, is_evaluated, not is_constraint
+
+
+def _report_finding(finding: pb.Finding, member: Member, ignored: Mapping[str, str]) -> None:
+    """Add a finding to a member. One that says "not checked" sets its ``why_not_checked`` instead."""
+    explanation = finding.explanation.more
+    is_about_variable = UNKNOWN_VARIABLE in explanation
+    if is_about_unreadable_field(finding) or is_about_variable:
+        # The reader knows the object, but not its position in the request.
+        finding.summary = finding.summary.removeprefix(f"{finding.root}.")
+
+    is_undecided = is_undecided_check(explanation)
+    is_undecided |= is_about_variable and UNDECIDED_RULE in explanation  # but a variable is no error
+    if not is_undecided and _NOT_CHECKED not in explanation:
+        member.add_finding(finding)
+    elif is_undecided and not member.doubt:  # no setting hides an undecided check
+        member.why_not_checked = finding.summary
+        member.doubt = finding.name
+    elif finding.name not in ignored:
+        member.why_not_checked = member.why_not_checked or finding.summary
+
+
+def _set_aside_malformed(members: Sequence[Member], refused: RefusedQuestion) -> list[Member]:
+    """Mark each member that an error is about as not checked, and return those that can still be checked."""
+    for field, text in refused.errors:
+        path = parse_request_path(field)
+        if path is not None and path.input == "objects" and path.position < len(members):
+            members[path.position].why_not_checked = f"{path.field} {text}".strip()
+    return [member for member in members if not member.why_not_checked]

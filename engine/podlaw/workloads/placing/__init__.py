@@ -16,7 +16,7 @@ Deployment, which runs on ``a``.
    :mod:`update_warnings`.
 5. :mod:`shown_result` chooses the one result that the answer about the Deployment shows.
 
-In large clusters, :mod:`alike_nodes`, :mod:`large_nodes` and :mod:`full_nodes` save requests, as far as
+In large clusters, :mod:`daemon_placement`, :mod:`large_nodes` and :mod:`node_filling` save requests, as far as
 :mod:`shortcuts` allows.
 
 :mod:`left_out` names the settings of a Pod that none of this checks.

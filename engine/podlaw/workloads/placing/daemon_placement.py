@@ -8,19 +8,20 @@ Suppose that a DaemonSet selects three Nodes:
 
 The answer shows one Node: the first without room, or else one that gets a new Pod, or else one that has a Pod.
 Room is taken for the *likely* Pod: the template as *written*, with what admission did to the Pods that run.
+
+All Nodes on which a Pod has the same fit share one request. Otherwise, a DaemonSet would cost one for each Node.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
-from podlaw.manifests.json_path import text_at
+from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.units.subjects import Owner, Subject
 from podlaw.messages.responses.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.placing.admitted_template import AdmittedTemplate
-from podlaw.workloads.placing.alike_nodes import find_fits
 from podlaw.workloads.placing.known_nodes import KnownNodes, Node
 from podlaw.workloads.placing.node_eligibility import runs_on
 from podlaw.workloads.placing.node_filling import NodeFiller, is_definite
@@ -29,6 +30,18 @@ from podlaw.workloads.placing.node_trials import NodeTrials
 from podlaw.workloads.placing.rollout import RolloutSimulator
 from podlaw.workloads.placing.running_replicas import Replica, RunningReplicas
 from podlaw.workloads.placing.shown_result import ResultChooser
+
+FIELDS_OF_FIT: Final = (
+    ("metadata", "labels", "kubernetes.io/os"),
+    ("spec", "taints"),
+    ("spec", "unschedulable"),
+    ("status", "allocatable"),
+    ("status", "capacity"),
+    ("status", "nodeInfo", "architecture"),
+    ("status", "nodeInfo", "kubeletVersion"),
+    ("status", "nodeInfo", "operatingSystem"),
+)
+"""What the shipped rules read of a Node, besides its name, its conditions and the labels that the Pod selects."""
 
 
 class _Replacements(NamedTuple):
@@ -112,7 +125,7 @@ class DaemonPlacer:
         # One trial serves the nodes that are alike, unless a RuntimeClass may select among them by their labels.
         has_runtime_class = bool(text_at(pod.value, "spec", "runtimeClassName"))
         may_share = len(nodes) > 1 and not has_runtime_class and self._trials.shortcuts.may_share_fits
-        fits = find_fits(nodes, partial(self._trials.try_on, pod), may_share=may_share)
+        fits = _find_fits(nodes, partial(self._trials.try_on, pod), may_share=may_share)
         for node, result in zip(nodes, fits, strict=True):
             placed = room.take_new(result, count=1)
             if placed:
@@ -125,3 +138,33 @@ class DaemonPlacer:
         if has_room(result):  # it fits on its own, but other new Pods came first
             result.findings.append(self._room.shortage(result, placed=0, count=1, nodes=1, is_pinned=False))
         return result
+
+
+def _find_fits(
+    nodes: Iterable[Node], try_on: Callable[[Node], pb.PodOnNode], *, may_share: bool
+) -> Iterator[pb.PodOnNode]:
+    """Yield the fit of a Pod on each node, all of which it selects. The results have only the node, fit and cgroup."""
+    shared: dict[str, pb.PodOnNode] = {}
+
+    for node in nodes:
+        if may_share and _is_empty(node):
+            key = _describe(node)
+            # An unknown fit may come from a damaged field that the other Nodes do not have.
+            if key not in shared or shared[key].fit.fits == pb.DECISION_UNKNOWN:
+                shared[key] = try_on(node)
+            result = shared[key]
+        else:
+            result = try_on(node)
+        yield pb.PodOnNode(node_name=node.name, fit=result.fit, cgroup=result.cgroup)
+
+
+def _is_empty(node: Node) -> bool:
+    return not (node.state.pods or node.state.summary or node.state.metrics)
+
+
+def _describe(node: Node) -> str:
+    """Return a text that is the same for Nodes that are alike. The times and messages of conditions decide nothing."""
+    fields = [at(node.manifest, path) for path in FIELDS_OF_FIT]
+    for condition in items_at(node.manifest, "status", "conditions"):
+        fields += (at(condition, ("type",)), at(condition, ("status",)))
+    return repr(fields)

@@ -6,20 +6,20 @@ has a finding about the Pod that is left over.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from fractions import Fraction
 from typing import Any, Final
 
+from podlaw.engine.values.quantity import parse
 from podlaw.evaluation.doubts.withdrawal import leave_fit_open
 from podlaw.manifests.json_path import at
 from podlaw.manifests.units.subjects import Subject
 from podlaw.messages.responses.outcome import has_room, not_checked_finding
 from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.placing.full_nodes import FullNodes
 from podlaw.workloads.placing.known_nodes import KnownNodes, Node
 from podlaw.workloads.placing.node_eligibility import is_kept_off_by_taint, may_use, selection_of, selects
-from podlaw.workloads.placing.node_room import PINNED, SharedRoom, requested_in
+from podlaw.workloads.placing.node_room import PINNED, PODS, SharedRoom, requested_in
 from podlaw.workloads.placing.node_trials import NodeTrials, make_unknown
 from podlaw.workloads.placing.pod_identity import bound_node, is_daemon
 from podlaw.workloads.placing.running_replicas import Replica
@@ -29,6 +29,28 @@ _NOT_TOLERATED: Final = (
     "does not tolerate the taints of the Nodes that it selects, so the DaemonSet creates no Pod there; "
     "check spec.taints of these Nodes, and add a toleration for each taint that is meant to stay"
 )
+
+
+class FullNodes:
+    """What was free for earlier new Pods that named no node, so that not every workload asks about every full node."""
+
+    def __init__(self) -> None:
+        self._free: dict[str, dict[str, Fraction]] = defaultdict(dict)
+
+    def remember(self, node: Node, result: pb.PodOnNode) -> None:
+        """Note what was free for a new Pod, if the same is free for any other."""
+        if node.state.unbound_pods or not all(map(bound_node, node.pods)):
+            return  # whether such a Pod counts depends on the name or the priority of the new one
+        if not any(row.resource == PODS and parse(row.allocatable).sign for row in result.fit.resources):
+            return  # an incomplete Node may have more than it lists
+        self._free[node.name].update((row.resource, parse(row.free).exact) for row in result.fit.resources)
+
+    def is_full(self, node: Node, requests: Mapping[str, Fraction], room: SharedRoom) -> bool:
+        """Whether a node is known to have no room for a Pod beside the new Pods in ``room``."""
+        for resource, free in self._free[node.name].items():
+            if resource in requests and requests[resource] + room.taken(node.name, resource) > free:
+                return True
+        return False
 
 
 class NodeSearch:
