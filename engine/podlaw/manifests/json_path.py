@@ -36,7 +36,7 @@ def items_at(value: Any, *path: str) -> list[Any]:
     return items if isinstance(items, list) else []
 
 
-def fields_at(value: Any, *path: str) -> dict[str, Any]:
+def fields_at(value: Any, *path: str | int) -> dict[str, Any]:
     """Return the object at a path, empty if there is none."""
     fields = at(value, path)
     return fields if isinstance(fields, dict) else {}

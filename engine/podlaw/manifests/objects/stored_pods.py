@@ -7,7 +7,7 @@ import json
 from collections.abc import Container
 from typing import Any, Final
 
-from podlaw.manifests.json_path import at, changed, items_at, text_at
+from podlaw.manifests.json_path import at, changed, fields_at, items_at, text_at
 from podlaw.manifests.objects.names import controller_references
 from podlaw.manifests.objects.pod_groups import condition, has_ended
 from podlaw.manifests.units.subjects import POD, REPLICA_SET, Subject, generated_name
@@ -123,9 +123,7 @@ def may_have_been_resized(pod: Any) -> bool:
 
 def reports_trouble(pod: Any) -> bool:
     """Whether the status of a Pod may show an eviction or a kill. This is quick, and ``diagnosis`` then decides."""
-    status = pod.get("status")
-    if not isinstance(status, dict):
-        return False
+    status = fields_at(pod, "status")
     if status.get("reason") or condition(pod, "DisruptionTarget"):
         return True
     for container in items_at(status, "initContainerStatuses") + items_at(status, "containerStatuses"):

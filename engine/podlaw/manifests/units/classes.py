@@ -6,7 +6,7 @@ The section ``classes`` of ``rules/kinds.yaml`` is the table behind this module.
 from collections.abc import Mapping, Set
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.json_path import at, steps_of, text_at
+from podlaw.manifests.json_path import at, fields_at, steps_of, text_at
 from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.manifests.units.subjects import CLAIM, POD
 
@@ -108,9 +108,8 @@ def limited_storage_classes(quota: Any) -> set[str]:
     """Return the StorageClasses that the keys of a ResourceQuota name."""
     names: set[str] = set()
     for path, words in _table_entry(STORAGE_CLASS).get("quotaWords", {}).items():
-        amounts = at(quota, steps_of(path))
-        if isinstance(amounts, dict):
-            names.update(key.partition(word)[0] for key in map(str, amounts) for word in words if word in key)
+        keys = fields_at(quota, *steps_of(path))
+        names.update(key.partition(word)[0] for key in map(str, keys) for word in words if word in key)
     return names
 
 
