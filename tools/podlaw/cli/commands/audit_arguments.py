@@ -42,7 +42,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "clusters)",
     )
     options.processes(parser, default=1)
-    parser.add_argument("--ray", metavar="ADDRESS", type=options.text, help="use a Ray cluster: its address, or `auto`")
+    parser.add_argument("--ray", metavar="ADDRESS", help="use a Ray cluster: its address, or `auto`")
     options.config(parser)
     options.user(parser)
     options.strict(parser, "also fail on warnings, and on what is not checked")

@@ -50,7 +50,6 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "what",
         metavar="NODE",
         nargs="?",
-        type=options.text,
         help="the name of a node to read from the cluster, or `simulate` to follow a node through the observations in"
         " --steps",
     )
@@ -70,12 +69,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         )
     options.assumed_usage(parser)
     options.user(parser)
-    parser.add_argument(
-        "--signal",
-        metavar="SIGNAL",
-        type=options.text,
-        help="explain the whole eviction order for this signal",
-    )
+    parser.add_argument("--signal", metavar="SIGNAL", help="explain the whole eviction order for this signal")
     parser.add_argument(
         "-v", "--verbose", action="store_true", help="also show the tables of all Pods, containers and signals"
     )

@@ -16,7 +16,6 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     what.add_argument(
         "--requests",
         metavar="FILE",
-        type=options.text,
         help="cases, a decision log, or requests (`id`, `input`, `facets`) as JSON Lines; - is standard input",
     )
     what.add_argument(

@@ -12,7 +12,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
     options.where(parser)
     what = "the policy version, range or digest to ask the server for (default: the one that answered a logged call)"
-    parser.add_argument("--policy", metavar="VERSION", action=options.StoreGiven, default="", help=what)
+    parser.add_argument("--policy", metavar="VERSION", default="", help=what)
     parser.add_argument(
         "cases",
         metavar="CASES",
@@ -29,7 +29,6 @@ def _add_selection_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--profile",
         metavar="NAME",
-        type=options.text,
         help="a profile: quantities, requests, limit-range, qos, local-storage, eviction, or all for the last four",
     )
     parser.add_argument(
@@ -45,7 +44,7 @@ def _add_selection_options(parser: argparse.ArgumentParser) -> None:
         ("id", "ID", "only this case; a failure shows its input"),
         ("facets", "NAMES", "only these facets, or parts such as admission.allowed, separated by commas"),
     ):
-        parser.add_argument(f"--{name}", metavar=metavar, action=options.StoreGiven, default="", help=text)
+        parser.add_argument(f"--{name}", metavar=metavar, default="", help=text)
     for name, text in (
         ("tags", "only cases with one of these tags, separated by commas"),
         ("exclude-tags", "skip cases with one of these tags"),

@@ -9,9 +9,7 @@ from podlaw.cli.command import Command, RulesUse
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
-    parser.add_argument(
-        "name", metavar="NAME", type=options.text, help="a built-in rule or rule set, or the name of a finding"
-    )
+    parser.add_argument("name", metavar="NAME", help="a built-in rule or rule set, or the name of a finding")
     parser.add_argument(
         "destination", metavar="FOLDER", type=options.policy, help="your rules folder, which is created if necessary"
     )

@@ -19,9 +19,7 @@ def _parse_loop(value: str) -> tuple[str, str]:
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
-    parser.add_argument(
-        "expression", metavar="EXPRESSION", type=options.text, help="an expression of the rule language"
-    )
+    parser.add_argument("expression", metavar="EXPRESSION", help="an expression of the rule language")
     parser.add_argument(
         "--for-each",
         metavar="'NAME: LIST'",

@@ -10,7 +10,7 @@ from podlaw.cli.command import Command
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
     what = "list only the words with this text in their name, location or description"
-    parser.add_argument("word", metavar="WORD", nargs="?", type=options.text, help=what)
+    parser.add_argument("word", metavar="WORD", nargs="?", help=what)
     options.rules(parser)
 
 

@@ -32,6 +32,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     )
     parser.add_argument(
         "--registration",
+        action="store",  # it may be empty
         default="",
         metavar="NAME",
         help="the name of the webhook configurations; the webhook keeps a secret path in them, so that only the API "
