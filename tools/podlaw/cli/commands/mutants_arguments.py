@@ -14,11 +14,10 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
     options.folder(parser)
     options.cases(parser)
-    parser.add_argument(
+    options.file(
+        parser,
         "--equivalent",
-        metavar="FILE",
-        type=options.path,
-        help="the mutants that change no result: on each line, the text after `survives:`, "
+        "the mutants that change no result: on each line, the text after `survives:`, "
         f"under a # comment that says why (default: {options.EQUIVALENT_FILE} of the rules)",
     )
     parser.add_argument("--only", metavar="RULESET", type=options.text, nargs="+", help="change only these rule sets")

@@ -26,12 +26,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         action="extend",
         help="the audit log of an API server, or - for standard input",
     )
-    parser.add_argument(
-        "--limits",
-        metavar="FILE",
-        type=options.path,
-        help="the cluster's LimitRanges and quotas when its audit log began",
-    )
+    options.file(parser, "--limits", "the cluster's LimitRanges and quotas when its audit log began")
     options.namespace(parser)
     options.kubernetes(parser, "the Kubernetes version (default: 1.35)")
     options.config(parser)

@@ -60,11 +60,10 @@ def _add_report_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--show", metavar="N", type=options.whole(0), default=10, help="how many cases to show (default: %(default)d)"
     )
-    parser.add_argument(
+    options.file(
+        parser,
         "--expected-failures",
-        metavar="FILE",
-        type=options.path,
-        help="a file with the ids of cases that are known to fail, one per line; the run ignores these failures, but "
+        "a file with the ids of cases that are known to fail, one per line; the run ignores these failures, but "
         "fails if such a case passes",
     )
     options.junit(parser)
