@@ -57,7 +57,7 @@ def _fetch_objects(
     """Yield the objects of a cluster as pages of JSON."""
     version = options.kubernetes or collected.versions[context]
     kinds = kinds_read(named_folders(options), options.before or version, options.after or version)
-    read_by_rules = [RELATED_KINDS[kind].resource for kind in sorted(kinds & RELATED_KINDS.keys())]
+    read_by_rules = [RELATED_KINDS[kind] for kind in sorted(kinds & RELATED_KINDS.keys())]
 
     required = [LIMIT_RANGES, QUOTAS, *read_by_rules, *NAMED]
     if _wants_live_nodes(options):
