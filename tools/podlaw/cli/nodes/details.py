@@ -7,7 +7,7 @@ from typing import Any, Final, NamedTuple
 import msgspec
 
 from podlaw.cli.nodes.conclusions import NodeStatus
-from podlaw.cli.nodes.past_pressure import PressureEviction, find_pressure_evictions, time_between
+from podlaw.cli.nodes.past_pressure import find_pressure_evictions, time_between
 from podlaw.diagnosis.symptoms import oom_kills
 from podlaw.diagnosis.usage import workload_of
 from podlaw.engine.values.records import Record
@@ -52,8 +52,8 @@ class Details(Record, frozen=True):
     """The workload of each Pod."""
     recent_kills: Sequence[OomKill]
     """Sorted by time."""
-    pressure_evictions: Sequence[PressureEviction]
-    """The evictions for a condition that the Node still reports."""
+    pressure_evictions: Mapping[str, str]
+    """The condition, for each Pod that was evicted for one that the Node still reports."""
     signals: Sequence[str]
     """The signals with an eviction order, as the policy lists them."""
     asked_signal: str
@@ -95,7 +95,7 @@ def read_details(
         evicted={name: message for name, message in messages if message is not None},
         workloads={full_name(pod): workload_of(pod) for pod in pods},
         recent_kills=sorted(kill for kill in _find_kills(inputs) if kill.age < _RECENT),
-        pressure_evictions=list(find_pressure_evictions(inputs.get("node"), pods)),
+        pressure_evictions=dict(find_pressure_evictions(inputs.get("node"), pods)),
         signals=[answer.about or asked_signal for answer in answered if answer.question == "ranking"],
         asked_signal=asked_signal,
         names=names,

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.objects.names import full_name
@@ -21,20 +21,13 @@ _STATUS_DELAY: Final = timedelta(minutes=2)
 """The kubelet can evict a Pod this long before it updates the status of its Node."""
 
 
-class PressureEviction(NamedTuple):
-    """A Pod that was evicted for a condition of its Node."""
-
-    pod: str
-    condition: str
-
-
 def condition_of(signal: str) -> str:
     """Return the condition that the kubelet reports for a signal, such as DiskPressure for nodefs.available."""
     return _CONDITIONS[signal.partition(".")[0]]
 
 
-def find_pressure_evictions(node: Any, pods: Iterable[Any]) -> Iterator[PressureEviction]:
-    """Yield the evictions for node pressure, except those known to be older than the present state of the condition."""
+def find_pressure_evictions(node: Any, pods: Iterable[Any]) -> Iterator[tuple[str, str]]:
+    """Yield each Pod that a pressure evicted, with that condition, unless it has changed since the eviction."""
     for pod in pods:
         message = text_at(pod, "status", "message")
         signal = meaning_of(text_at(pod, "status", "reason"), message).short_signal if message else ""
@@ -42,7 +35,7 @@ def find_pressure_evictions(node: Any, pods: Iterable[Any]) -> Iterator[Pressure
             continue
         pressure = condition_of(signal)
         if time_between(_time_of(pod, "DisruptionTarget"), _time_of(node, pressure)) <= _STATUS_DELAY:
-            yield PressureEviction(full_name(pod), pressure)
+            yield full_name(pod), pressure
 
 
 def _time_of(manifest: Any, name: str) -> str:

@@ -9,12 +9,12 @@ Throughout, ``fields`` are the keys of ``_FIELD_NOUNS`` to mention if they are u
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator
 from typing import Final
 
+from podlaw.cli.nodes.assessment import Assessment
 from podlaw.cli.nodes.cause_text import ASK_FOR_PODS, CauseText
 from podlaw.cli.nodes.details import Details
-from podlaw.cli.nodes.new_pods import NewPod
 from podlaw.cli.nodes.outcomes import RECLAIMING
 from podlaw.cli.nodes.pod_text import container_table, new_pod_lines, order_lines, pod_table, rank_table, storage_lines
 from podlaw.cli.nodes.text import eviction_text, pod_name, wrap
@@ -41,31 +41,28 @@ _WITHOUT_POD: Final = "statistics/without-pod"
 _Paragraph = Iterable[str]
 
 
-def report_text(
-    details: Details, report: pb.NodeReport, new_pods: Sequence[NewPod], style: Style, *, is_verbose: bool
-) -> str:
+def report_text(assessment: Assessment, style: Style, *, is_verbose: bool) -> str:
     """Return the report as paragraphs: the cause first, and the next step last.
 
     The tables of all Pods are left out unless ``is_verbose``, or the node has no measurements that could name a cause.
     """
     paragraphs: list[_Paragraph] = []
-    if not_ready := details.status.not_ready:
+    if not_ready := assessment.details.status.not_ready:
         paragraphs.append([not_ready])
-    paragraphs.append(forecast(report))
-    if report.pressures:
-        paragraphs += _screen_with_measurements(details, report, new_pods, style, is_verbose=is_verbose)
+    paragraphs.append(forecast(assessment.report))
+    if assessment.report.pressures:
+        paragraphs += _screen_with_measurements(assessment, style, is_verbose=is_verbose)
     else:
-        paragraphs += _screen_without_measurements(details, report, new_pods, style, is_verbose=is_verbose)
+        paragraphs += _screen_without_measurements(assessment, style, is_verbose=is_verbose)
 
     texts = [wrap(paragraph, style) for paragraph in paragraphs]
     return "\n".join(text for text in texts if text)
 
 
-def _screen_with_measurements(
-    details: Details, report: pb.NodeReport, new_pods: Sequence[NewPod], style: Style, *, is_verbose: bool
-) -> Iterator[_Paragraph]:
+def _screen_with_measurements(assessment: Assessment, style: Style, *, is_verbose: bool) -> Iterator[_Paragraph]:
+    details, report = assessment.details, assessment.report
     cause_text = CauseText(details, report, style)
-    is_only_about_new_pods = bool(new_pods) and cause_text.is_calm and not details.asked_signal
+    is_only_about_new_pods = bool(assessment.new_pods) and cause_text.is_calm and not details.asked_signal
     yield from cause_text.causes()
     if not is_only_about_new_pods:
         yield cause_text.order()
@@ -76,20 +73,19 @@ def _screen_with_measurements(
     else:
         yield _brief_notes(details, report, cause_text)
 
-    for pod in new_pods:
+    for pod in assessment.new_pods:
         yield new_pod_lines(pod, style)
     if not is_only_about_new_pods:
         yield cause_text.next_steps()
 
 
-def _screen_without_measurements(
-    details: Details, report: pb.NodeReport, new_pods: Sequence[NewPod], style: Style, *, is_verbose: bool
-) -> Iterator[_Paragraph]:
+def _screen_without_measurements(assessment: Assessment, style: Style, *, is_verbose: bool) -> Iterator[_Paragraph]:
     """Yield the paragraphs for a node whose own usage is unknown. That of its Pods may be known."""
+    details, report = assessment.details, assessment.report
     status = details.status
     if status.conditions_of_node:
         yield [f"Node {report.name} reports {' and '.join(status.conditions_of_node)}."]
-    for new_pod in new_pods:
+    for new_pod in assessment.new_pods:
         yield new_pod_lines(new_pod, style)
 
     running = _running_pods(details, report)
@@ -108,7 +104,7 @@ def _screen_without_measurements(
         yield [f"Next: {ASK_FOR_PODS}"]
     elif status.conditions_of_node and not status.config_error and not details.unanswered:
         yield ["Next: To see who uses the node, pass the kubelet's /stats/summary with --summary."]
-    elif details.has_kubelet_config and not (status.config_error or report.name or report.pods or new_pods):
+    elif details.has_kubelet_config and not (status.config_error or report.name or report.pods or assessment.new_pods):
         yield ["Next: To check its thresholds, pass the kubelet's /stats/summary with --summary."]
 
 
