@@ -4,10 +4,10 @@ import argparse
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from podlaw.analysis.comparison import kubernetes_message
-from podlaw.cli.evaluation import client_for, show
+from podlaw.cli.evaluation import AnyClient, client_for, show
 from podlaw.cli.manifest_input import read_manifests
 from podlaw.cli.output.admission_steps import Lines, declared_lines, plain_lines, quota_room_lines, section
 from podlaw.cli.output.admitted_list import choose_sign
@@ -34,10 +34,6 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
 from podlaw.workloads.outcomes import input_warnings
 from podlaw.workloads.unit_versions import describe_versions
-
-if TYPE_CHECKING:
-    from podlaw.cli.remote_client import RemoteClient
-    from podlaw.workloads.local_client import LocalClient
 
 _OPPOSITES: Final = {"<": ">=", ">=": "<", ">": "<=", "<=": ">", "=": "!=", "!=": "="}
 
@@ -89,7 +85,7 @@ def _heading(answer: Answer, documents: Documents, style: Style) -> str:
 
 
 def _overview(
-    answer: Answer, documents: Documents, client: LocalClient | RemoteClient, style: Style, kubelet_config: str
+    answer: Answer, documents: Documents, client: AnyClient, style: Style, kubelet_config: str
 ) -> Iterator[str]:
     """Yield how an object gets its amounts, its class and the verdict."""
     ask = client.ask
