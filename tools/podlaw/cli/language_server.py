@@ -294,24 +294,15 @@ class RuleServer:
             matches.append(_Match(folder.rules, suggestion.word, span))
         return matches
 
-    def _count_units(self, text: str) -> int:
-        """Return the length of a text in the units of the editor, usually those of UTF-16."""
-        return int(self.server.workspace.position_codec.client_num_units(text))
-
     def _to_column(self, line: str, editor_offset: int) -> int:
-        offset = 0
-        for column, character in enumerate(line):
-            if offset >= editor_offset:
-                return column
-            offset += self._count_units(character)
-        return len(line)
+        """Return the column at an offset in the units of the editor, usually those of UTF-16."""
+        codec = self.server.workspace.position_codec
+        offset = min(editor_offset, codec.client_num_units(line))  # beyond the end, pygls would go back one too far
+        return codec.position_from_client_units([line], types.Position(0, offset)).character
 
     def _make_range(self, lines: list[str], line_index: int, start: int, end: int) -> types.Range:
-        line = lines[line_index]
-        return types.Range(
-            types.Position(line_index, self._count_units(line[:start])),
-            types.Position(line_index, self._count_units(line[:end])),
-        )
+        span = types.Range(types.Position(line_index, start), types.Position(line_index, end))
+        return self.server.workspace.position_codec.range_to_client_units(lines, span)
 
     def _read_lines(self, path: Path) -> list[str]:
         text = self._texts[path] if path in self._texts else saved_text(path)

@@ -1,8 +1,7 @@
 """What `explain` says beyond single amounts: totals, the storage budget, and the defaults of a LimitRange."""
 
-import json
-from collections.abc import Iterator, Mapping
-from typing import Any, Final
+from collections.abc import Iterator
+from typing import Final
 
 from podlaw.cli.output.admission_steps import plain_lines, section
 from podlaw.cli.output.short_sizes import short_list, short_size
@@ -14,7 +13,7 @@ from podlaw.messages.responses.filling import fill_message
 from podlaw.messages.responses.findings import labelled
 from podlaw.messages.responses.outcome import rejections_among, skipped_ranges
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
+from podlaw.workloads.answer import Answer, Ask, RefusedQuestion, read_conclusion
 
 _BUDGET_QUESTION: Final = "localStorageBudget"
 _VOLUME_NOTES: Final = "memoryVolumeNotes"
@@ -44,27 +43,26 @@ def storage_lines(verdict: pb.Verdict, ask: Ask, style: Style, kubelet_config: s
     if kubelet_config:
         request.node.kubelet_config = kubelet_config
     try:
-        conclusions = ask(request).verdict.conclusions.more
+        answered = ask(request).verdict
     except RefusedQuestion as error:  # the configuration is wrong, or the rules lack the question
         if kubelet_config:
             yield from style.paragraph(f"The kubelet's configuration is not used: {error}", 2, 2)
             yield from storage_lines(verdict, ask, style)
         return
 
-    yield from _budget_lines(conclusions, style)
-    if _VOLUME_NOTES in conclusions and not verdict.on_node.memory_volumes:  # a Node gives the exact sizes
-        for note in json.loads(conclusions[_VOLUME_NOTES].json):
+    yield from _budget_lines(answered, style)
+    if not verdict.on_node.memory_volumes:  # a Node gives the exact sizes
+        for note in read_conclusion(answered, _VOLUME_NOTES, ()):
             yield from style.paragraph(note, 2, 2)
 
 
-def _budget_lines(conclusions: Mapping[str, Any], style: Style) -> Iterator[str]:
+def _budget_lines(verdict: pb.Verdict, style: Style) -> Iterator[str]:
     storage = pb.LocalStorage()
-    if _BUDGET_QUESTION in conclusions:
-        fill_message(storage, json.loads(conclusions[_BUDGET_QUESTION].json))
+    fill_message(storage, read_conclusion(verdict, _BUDGET_QUESTION, {}))
     if not storage.budget:
         return
 
-    consequence = "" if "hasOtherStorageRules" in conclusions else ": above it, the kubelet evicts the Pod"
+    consequence = "" if "hasOtherStorageRules" in verdict.conclusions.more else ": above it, the kubelet evicts the Pod"
     yield f"  {style.painted(f'Storage budget {short_size(storage.budget)}', 'bold')}{consequence}"
     terms = ", ".join(f"{term.part} {short_size(term.amount)}" for term in storage.budget_terms if term.is_counted)
     yield from style.paragraph(explain_replaced_budget(storage) or f"from the limits of: {terms}", 4, 2)
@@ -118,10 +116,10 @@ def stored_defaults(subject: Subject, verdict: pb.Verdict, ask: Ask) -> set[str]
 
     question = pb.EvaluateRequest(kubernetes=verdict.kubernetes, question=_DEFAULTS_QUESTION)
     try:
-        conclusions = ask(request_with({"pod": subject.value}, question)).verdict.conclusions.more
+        answered = ask(request_with({"pod": subject.value}, question)).verdict
     except RefusedQuestion:  # the Pod is malformed
         return set()
-    resources_by_path = json.loads(conclusions[_DEFAULTS_QUESTION].json or "{}")
+    resources_by_path = read_conclusion(answered, _DEFAULTS_QUESTION, {})
     return {f"{path}[{resource}]" for path, resources in resources_by_path.items() for resource in resources}
 
 
