@@ -23,18 +23,15 @@ from podlaw.manifests.objects.names import counted
 def record_audit_log(options: argparse.Namespace, policy: Policy) -> int:
     """Write a case for each request in the logs; return 0, or 2 if there is none or a part cannot be read."""
     files = [Path(name) for name in options.audit_log]
-    errors = [f"{file}: is empty" for file in files if file.is_file() and not file.stat().st_size]
+    empty = [file for file in files if file.is_file() and not file.stat().st_size]
+    write_errors(f"{file}: is empty" for file in empty)
 
-    try:
-        recorder = _create_recorder(options, policy)
-        recorded = _write_cases(recorder, options.audit_log, errors)
-    except CasesError as error:
-        write_errors([*errors, *error.errors])
-        return 2
-
+    recorder = _create_recorder(options, policy)
+    errors: list[str] = []
+    recorded = _write_cases(recorder, options.audit_log, errors)
     write_errors(errors)
     _write_summary(recorded, recorder, policy)
-    return 2 if errors or not recorded else 0
+    return 2 if empty or errors or not recorded else 0
 
 
 def _create_recorder(options: argparse.Namespace, policy: Policy) -> AuditCases:
