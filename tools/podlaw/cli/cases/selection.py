@@ -16,7 +16,7 @@ from podlaw.conformance.case_files.format import (
     read_corpus,
     unknown_tag,
 )
-from podlaw.conformance.case_files.profiles import PROFILES, Profile
+from podlaw.conformance.case_files.profiles import PROFILES
 
 Asked = tuple[Case, list[str]]
 """A case and the facets to compare."""
@@ -38,22 +38,15 @@ def is_by_value(options: argparse.Namespace) -> bool:
     return bool(options.by_value or (options.profile and PROFILES[options.profile].by_value))
 
 
-def _find_profile(name: str | None) -> Profile | None:
-    """Return the profile that ``--profile`` names, if any; raise :class:`CasesError` for an unknown one."""
-    if name is None:
-        return None
-    if name not in PROFILES:
-        raise CasesError([f"no profile is called {name}; profiles: {', '.join(PROFILES)}"])
-    return PROFILES[name]
-
-
 class Selection:
     """Narrows down the cases while they are read, so that a large log need not fit into memory."""
 
     def __init__(self, options: argparse.Namespace) -> None:
         """Raise :class:`CasesError` for an unknown profile or facet."""
         self._options = options
-        self._profile = _find_profile(options.profile)
+        self._profile = PROFILES.get(options.profile)
+        if options.profile and not self._profile:
+            raise CasesError([f"no profile is called {options.profile}; profiles: {', '.join(PROFILES)}"])
         self._selectors = named_selectors(options)
         if unknown := sorted(set(map(facet_of, self._selectors)) - FACETS):
             raise CasesError([f"no facet is called {', '.join(unknown)}; facets: {', '.join(sorted(FACETS))}"])

@@ -23,13 +23,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--only", metavar="RULESET", type=options.text, nargs="+", help="change only these rule sets")
     options.shard(parser, "split the mutants into N parts, and run only part I")
     options.processes(parser, default=min(os.cpu_count() or 1, _DEFAULT_PROCESSES))
-    parser.add_argument(
-        "--least",
-        metavar="PERCENT",
-        type=options.percent,
-        default=100.0,
-        help="fail if the score is below this value (default: %(default)g)",
-    )
+    options.least(parser, "fail if the score is below this value (default: %(default)g)", 100.0)
     parser.add_argument("--all", action="store_true", help="show every mutant and the test that killed it")
     options.output(parser, "text", "json")
 

@@ -24,12 +24,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="show the rules, branches and sides of comparisons that no example, test or recorded case covers",
     )
     options.cases(parser, "also replay these recorded cases, and show the coverage with them")
-    parser.add_argument(
-        "--least",
-        metavar="PERCENT",
-        type=options.percent,
-        help="show the coverage, and fail if it is below this value",
-    )
+    options.least(parser, "show the coverage, and fail if it is below this value")
 
 
 COMMAND: Final = Command(

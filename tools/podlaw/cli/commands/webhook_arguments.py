@@ -42,9 +42,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     serve_options.certificate(parser, required=True)
     options.cluster(parser)
     serve_options.workers(parser.add_argument_group("load"))
-    serve_options.log(parser.add_argument_group("log"))
-    serve_options.stop(parser.add_argument_group("stop"))
-    serve_options.decision_log(parser.add_argument_group("decision log"))
+    serve_options.logs_and_stop(parser)
 
 
 COMMAND: Final = Command(
