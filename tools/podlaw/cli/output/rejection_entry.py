@@ -14,20 +14,22 @@ objects with the same cause. It then describes the first, and only mentions the 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
-from podlaw.cli.output.advice_text import full_advice_lines, short_advice_lines
 from podlaw.cli.output.blocks import Block, and_more, fitted
 from podlaw.cli.output.causes import amounts_of, kind_and_name, source_lines_of
+from podlaw.cli.output.finding_table import table_lines
 from podlaw.cli.output.finding_text import capitalize, detail_lines, finding_table_lines, place_lines
 from podlaw.cli.output.mistakes import misnamed_resources
 from podlaw.cli.output.orders import order_lines
 from podlaw.cli.output.origins import default_behind
-from podlaw.cli.output.repeats import Line, RepeatFilter
+from podlaw.cli.output.repeats import Line, Once, RepeatFilter
 from podlaw.cli.output.style import Style
 from podlaw.manifests.objects.names import counted, listed
 from podlaw.manifests.objects.stored_pods import has_finished
-from podlaw.messages.responses.findings import beside_table, explains, labelled
+from podlaw.messages.responses.findings import beside_table, contradiction, explains, labelled
+from podlaw.messages.responses.fix_notes import QUOTA, AdviceLine, fix_advice
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
+from podlaw.workloads.change_text import fix_text
 from podlaw.workloads.results import causes_of
 
 _MAX_OTHERS: Final = 8
@@ -48,9 +50,9 @@ def rejection_entry(group: Sequence[Answer], style: Style, detail: int) -> Itera
     yield from _cause_lines(answer, style, detail)
     yield from place_lines(answer, answer.findings, style)
     if detail:  # a filter of its own makes -v repeat the advice about quotas
-        yield from RepeatFilter().apply(full_advice_lines(answer, style))
+        yield from RepeatFilter().apply(_full_advice_lines(answer, style))
     else:
-        yield from full_advice_lines(answer, style)
+        yield from _full_advice_lines(answer, style)
     if answer.subject.owner is not None and answer.subject.owner.replicas == 0:
         yield from style.paragraph("It needs no Pods at the moment: spec.replicas is 0", indent=2)
     elif has_finished(answer.subject):
@@ -68,7 +70,7 @@ def short_rejection_entry(group: Sequence[Answer], style: Style) -> Iterator[Lin
     yield style.heading("refused", answer.title + and_more(len(group) - 1), first_place)
     yield from _cause_lines(answer, style, detail=0)
 
-    yield from short_advice_lines(answer, style)
+    yield from _short_advice_lines(answer, style)
 
     if len({source_lines_of(member) for member in group}) > 1:
         other_places = set(places) - {first_place, *source_lines_of(answer)}
@@ -155,3 +157,32 @@ def _other_amount_lines(answers: Iterable[Answer], style: Style) -> Iterator[str
         text = f"Also {answer.title}: {', '.join(amounts_of(answer))} in {', '.join(places)}"
         blocks.append(Block(style.paragraph(text, indent=2, hanging=2)))
     return fitted(blocks, detail=0, most=_MAX_OTHERS)
+
+
+def _full_advice_lines(answer: Answer, style: Style) -> Iterator[Line]:
+    """Yield the changes that make an object admitted, or why there are none."""
+    advice = fix_advice(fix_text(answer, answer.findings), answer.findings)
+    yield from _advice_lines(advice, style)
+    for finding in answer.findings:
+        if bounds := contradiction(finding):
+            yield from style.paragraph(f"No request or limit can satisfy both: {bounds}", indent=2)
+
+
+def _short_advice_lines(answer: Answer, style: Style) -> Iterator[Line]:
+    """Yield the fix without its alternative."""
+    advice = fix_advice(fix_text(answer, answer.findings), answer.findings)
+    if any(finding.alternative_steps for finding in answer.findings):
+        advice = advice[:1]
+    yield from _advice_lines(advice, style)
+
+
+def _advice_lines(advice: Iterable[AdviceLine], style: Style) -> Iterator[Line]:
+    """Yield advice. Many objects can share what it says about a quota, so a report shows that once."""
+    for item in advice:
+        hanging = len("Fix: ") if item.is_fix else 2
+        paragraph = style.paragraph(f"{item.label}: {item.beside_table or item.text}", indent=2, hanging=hanging)
+        lines: list[Line] = [*paragraph, *table_lines(item.table, namespace="")]
+        if item.label == QUOTA:
+            yield Once(item.table or item.text, lines, instead=[f"  {QUOTA}: as above"])
+        else:
+            yield from lines

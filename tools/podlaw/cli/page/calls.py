@@ -1,8 +1,12 @@
-"""The two calls of the page, which both take and return JSON."""
+"""The two calls of the page, which both take and return JSON.
+
+Advice that names a command, a flag or a file of settings is reworded, because the page has none of these. A rule gives
+its wording for the page in ``explain``, as ``onPage``.
+"""
 
 import json
 from collections.abc import Sequence
-from typing import Final
+from typing import Any, Final
 
 import msgspec
 
@@ -10,19 +14,34 @@ from podlaw.cli.output.closing import limit_range_advice
 from podlaw.cli.output.data import yaml_text
 from podlaw.cli.output.page_data import page_data
 from podlaw.cli.page.fixing import find_unwritable, fix_object
-from podlaw.cli.page.wording import reword_for_page
 from podlaw.engine import Policy, RequestError, UnsupportedRequest
+from podlaw.manifests.files.kubectl_text import pasted_text_error
+from podlaw.manifests.objects.unknown_kinds import CREATES_CONSTRAINTS
 from podlaw.manifests.problems.namespace_hints import list_named_namespaces
 from podlaw.messages.encoding import decode
 from podlaw.messages.requests.status import UnreadableError
 from podlaw.server.answering import IsCancelled
 from podlaw.server.jobs import Job, JobResult
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.double_counting import DOUBLE_COUNTING_ADVICE
 from podlaw.workloads.local_client import LocalClient
 from podlaw.workloads.response import answer_files, read_files
+from podlaw.workloads.unknown_creators import MAY_CREATE_PODS
 
 _ADD_LIMIT_RANGE: Final = (
     "No LimitRange was given for these objects: to check against those of your cluster, add them to the manifests."
+)
+_ON_PAGE: Final = {
+    CREATES_CONSTRAINTS: "its controller seems to create LimitRanges or quotas: replace it with a copy of them",
+    MAY_CREATE_PODS: "its kind is unknown, and may create Pods. To check them, paste those Pods in its place",
+    DOUBLE_COUNTING_ADVICE: (
+        "Manifests that are deployed already count twice under a quota with a status. For those, change neither quota "
+        "nor replicas yet: remove the status from the quota, and paste all manifests of the namespace."
+    ),
+}
+_NO_MANIFEST: Final = (
+    "This is not a manifest. Paste YAML instead, such as the output of "
+    "`kubectl get deployments,limitranges,resourcequotas -n NAMESPACE -o yaml`"
 )
 
 
@@ -47,7 +66,7 @@ def answer_evaluate(job: Job, policies: Sequence[Policy], is_cancelled: IsCancel
     advice = _ADD_LIMIT_RANGE if limit_range_advice(answers, documents) else ""
     data = page_data(message, answers, documents, advice)
     text = "".join(file.text for file in request.files)
-    reword_for_page(data, text)
+    _reword_for_page(data, text)
     data["namespace"] = request.namespace
     obstacles = find_unwritable(text, answers, range(len(answers)))
     for index, card in enumerate(data["objects"]):
@@ -82,3 +101,26 @@ def answer_fix(job: Job, policies: Sequence[Policy], is_cancelled: IsCancelled, 
     client = LocalClient(policies[0], is_cancelled, (RequestError, UnsupportedRequest))
     options = pb.EvaluateManifestsRequest(namespace=request.namespace, kubernetes=request.kubernetes)
     return JobResult(msgspec.json.encode(fix_object(request.text, request.index, options, client)))
+
+
+def _reword_for_page(data: dict[str, Any], pasted: str) -> None:
+    """Change the errors, the notes and the findings in the result of ``page_data`` about a text."""
+    if not data["objects"] and pasted_text_error(pasted.encode()):
+        data["errors" if data["errors"] else "notes"] = [_NO_MANIFEST]  # such text can happen to be valid YAML
+    data["notes"] = [_ON_PAGE.get(note, note) for note in data["notes"]]
+    for notice in data["notChecked"]:
+        notice["text"] = _ON_PAGE.get(notice["text"], notice["text"])
+    for card in data["objects"]:
+        for finding in card.get("verdict", {}).get("findings", ()):
+            if text := _word_finding(finding.get("explanation", {}).get("more", {})):
+                card["reason"] = card["reason"].replace(finding["summary"], text)  # the reason quotes findings
+                finding["summary"] = text
+
+
+def _word_finding(explanation: dict[str, str]) -> str:
+    """Return the summary of a finding for the page; "" if the usual one will do."""
+    rule, inputs = explanation.get("undecidedRule"), explanation.get("missingInputs")
+    if rule and inputs:
+        lack = f"{rule} depends on what the manifests do not show ({inputs})"
+        return f"{lack}. If that is an object of your cluster, paste that object too"
+    return explanation.get("onPage") or explanation.get("beforeStep", "")
