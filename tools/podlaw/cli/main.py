@@ -20,7 +20,6 @@ from podlaw.cli.rules_folder import NoRulesError, rules_folder
 from podlaw.cluster.errors import ClusterError
 from podlaw.engine import PolicyError, RequestError
 from podlaw.engine.load_once import loading_once
-from podlaw.manifests.objects.names import counted
 from podlaw.manifests.problems.input_error import InputError
 from podlaw.manifests.problems.settings_error import SettingsError
 
@@ -72,6 +71,7 @@ def _escape_unencodable_output() -> None:
 
 def _report_rule_problems(error: PolicyError, rules_use: RulesUse) -> None:
     from podlaw.cli.output.frames import framed
+    from podlaw.manifests.objects.names import counted
 
     problems = framed(error.problems, _rule_paths(rules_use))
     sys.stderr.write(f"{problems}podlaw: the rules have {counted(len(error.problems), 'problem')}\n")
