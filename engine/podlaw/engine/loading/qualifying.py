@@ -5,8 +5,8 @@ written name for a variable, and for a field of another kind.
 """
 
 from collections.abc import Callable, Container
-from dataclasses import fields, is_dataclass, replace
-from functools import cache, partial
+from dataclasses import replace
+from functools import partial
 from operator import is_
 from typing import Any
 
@@ -15,7 +15,7 @@ from podlaw.engine.loading.declarations import FACTS
 from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.loading.shadowing import Shadows
 from podlaw.engine.syntax.effects import Choose, Conclude, NewFact, Rank
-from podlaw.engine.syntax.expression_tree import Tree
+from podlaw.engine.syntax.expression_tree import SCALARS, Tree, list_fields
 from podlaw.engine.syntax.rule_files import MANIFEST
 from podlaw.engine.syntax.rule_tree import Definition, Example, RuleSet
 from podlaw.engine.syntax.tables import Table
@@ -106,27 +106,17 @@ def rewritten(node: Any, change: Callable[[Any], object]) -> Any:
     if type(node) is tuple:
         parts = tuple([rewritten(part, change) for part in node])
         return node if all(map(is_, parts, node, strict=False)) else parts
-    names = _list_rewritten_fields(node.__class__)
-    if not names:
+    names = list_fields(node.__class__)
+    if not names or isinstance(node, (Place, Example, Mapping)):
         return node
 
     # Most nodes stay as they are, and copying is slow.
     children = {}
     for name in names:
         old = getattr(node, name)
-        if old and type(old) not in _LEAVES and (new := rewritten(old, change)) is not old:
+        if old and type(old) not in SCALARS and (new := rewritten(old, change)) is not old:
             children[name] = new
     return change(replace(node, **children) if children else node)
-
-
-_LEAVES = frozenset((str, int, bool, Place))
-
-
-@cache
-def _list_rewritten_fields(class_: type) -> tuple[str, ...]:
-    if not is_dataclass(class_) or class_ in (Place, Example, Mapping):
-        return ()
-    return tuple(field.name for field in fields(class_))
 
 
 def _qualify_in_rules(node: object, shadows: Shadows) -> object:

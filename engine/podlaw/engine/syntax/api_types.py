@@ -1,7 +1,7 @@
 """Relates declared kinds to the types of Kubernetes' API, and suggests corrections for paths. It serves only hints."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from typing import Final
 
 from podlaw.engine.syntax.api_fields import fields_of, type_at
@@ -69,18 +69,14 @@ def are_complete(api_types: set[str]) -> bool:
 
 def find_nested(api_type: str, name: str) -> str:
     """Return the shortest path to a field below an object, such as `spec.hostNetwork`; "" if there is none."""
-    for path, inner in _list_nested_objects(api_type):
-        if name in fields_of(inner):
-            return ".".join((*path, name))
-    return ""
-
-
-def _list_nested_objects(api_type: str) -> Iterator[tuple[tuple[str, ...], str]]:
     objects: list[tuple[tuple[str, ...], str]] = [((), api_type)]
     for path, outer in objects:  # the list grows, so this is a breadth-first search
-        yield path, outer
+        fields = fields_of(outer)
+        if name in fields:
+            return ".".join((*path, name))
         if len(path) < _MAX_LEVELS:
-            objects += [((*path, name), field.type.name) for name, field in fields_of(outer).items() if field.type.kind]
+            objects += [((*path, step), field.type.name) for step, field in fields.items() if field.type.kind]
+    return ""
 
 
 def suggest_step(api_types: Iterable[str], before: Sequence[str], step: str) -> str:

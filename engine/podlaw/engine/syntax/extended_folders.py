@@ -3,7 +3,7 @@
 import os
 import re
 from collections.abc import Container
-from itertools import count
+from itertools import chain, count
 from pathlib import Path
 from typing import Final
 
@@ -41,10 +41,6 @@ def extends_in(manifest: object, name: str) -> Extends | None:
 
 def free_name(folder: Path, taken: Container[str]) -> str:
     """Return what problems call a folder: its name, or, if that is taken, also the name of its parent."""
-    if folder.name not in taken:
-        return folder.name
     longer = f"{folder.parent.name}-{folder.name}"
-    if longer not in taken:
-        return longer
     numbered = (f"{longer}-{number}" for number in count(2))
-    return next(name for name in numbered if name not in taken)
+    return next(name for name in chain((folder.name, longer), numbered) if name not in taken)

@@ -8,7 +8,7 @@ from typing import Final, Protocol
 
 from podlaw.engine.errors import Place, Problem
 from podlaw.engine.syntax.records import Record
-from podlaw.engine.syntax.yaml_nodes import Mapping, as_text
+from podlaw.engine.syntax.yaml_nodes import EMPTY, Mapping, as_text
 from podlaw.engine.values.own_names import unqualified
 
 RELEASED: Final = Record[dict[str, list[str]]]("released_words.json")
@@ -25,18 +25,15 @@ class Declaration(Protocol):
         """The folder that may use it; empty for all."""
 
 
-def owner_of(declaration: Mapping, default: str = "") -> str:
+def owner_of(declaration: Mapping, file: Mapping = EMPTY) -> str:
     """Return the ``internal_to`` of a declaration; without ``internal``, it has the default of its file."""
-    node = declaration.get("internal")
-    if node is None:
-        return default
-    return folder_of(node.place.file) if as_text(node) == "true" else ""
+    node = declaration.get("internal") or file.get("internal")
+    return folder_of(node.place.file) if node and as_text(node) == "true" else ""
 
 
-def is_offered(declaration: Mapping, default: bool = False) -> bool:
+def is_offered(declaration: Mapping, file: Mapping) -> bool:
     """Whether a declaration, or else its file, says ``internal: false``. Its own folder then need not use it."""
-    node = declaration.get("internal")
-    return default if node is None else as_text(node) == "false"
+    return as_text(declaration.get("internal") or file.get("internal")) == "false"
 
 
 def folder_of(file: str) -> str:

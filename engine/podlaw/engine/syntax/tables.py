@@ -90,9 +90,9 @@ class Table(Record, frozen=True):
                 yield keys, cell
 
 
-def read_tables(reader: Reader, node: Node | None, internal_to: str = "", offered: bool = False) -> tuple[Table, ...]:
+def read_tables(reader: Reader, file: YamlMapping) -> tuple[Table, ...]:
     """Read the tables of a rule file; problems go to the reader."""
-    return tuple(_read_table(reader, name, value, internal_to, offered) for name, value in as_mapping(node).entries)
+    return tuple(_read_table(reader, name, value, file) for name, value in file.mapping_at("tables").entries)
 
 
 def with_content(reader: Reader, table: Table, content: YamlMapping) -> Table:
@@ -133,7 +133,7 @@ def _merge_yaml(old: YamlMapping, new: YamlMapping) -> YamlMapping:
     return replace(new, entries=tuple(entries.values()))
 
 
-def _read_table(reader: Reader, name: Text, node: Node, internal_to: str, offered: bool) -> Table:
+def _read_table(reader: Reader, name: Text, node: Node, file: YamlMapping) -> Table:
     declaration = as_mapping(node)
     table = Table(
         name=name.value,
@@ -143,8 +143,8 @@ def _read_table(reader: Reader, name: Text, node: Node, internal_to: str, offere
         rows={},
         otherwise=None,
         place=name.place,
-        internal_to=owner_of(declaration, internal_to),
-        is_offered=is_offered(declaration, offered),
+        internal_to=owner_of(declaration, file),
+        is_offered=is_offered(declaration, file),
     )
 
     gives = declaration.get("gives")

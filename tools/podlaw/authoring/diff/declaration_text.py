@@ -5,13 +5,12 @@ The lines use the words of rule files, but are not YAML. Each holds one setting 
 """
 
 from collections.abc import Iterator
-from dataclasses import fields, is_dataclass
 
 from podlaw.authoring.diff.parsed_content import list_compared_fields
 from podlaw.engine.errors import Place
 from podlaw.engine.syntax.effects import Deny, Rank, Take
 from podlaw.engine.syntax.exceptions import WARN
-from podlaw.engine.syntax.expression_tree import Tree
+from podlaw.engine.syntax.expression_tree import Tree, list_fields
 from podlaw.engine.syntax.facts import Field
 from podlaw.engine.syntax.outline import Stage
 from podlaw.engine.syntax.rule_tree import Case, Definition, Rule, RuleSet, Source
@@ -160,7 +159,6 @@ def _join_texts(node: object) -> str:
         return str(node)
     if isinstance(node, tuple):
         return ", ".join(text for text in map(_join_texts, node) if text)
-    if is_dataclass(node) and not isinstance(node, Place):
-        values = tuple(getattr(node, field.name) for field in fields(node) if field.name != "kind")
-        return _join_texts(values)
-    return ""
+    if isinstance(node, Place):
+        return ""
+    return _join_texts(tuple(getattr(node, name) for name in list_fields(node.__class__, without=("kind",))))

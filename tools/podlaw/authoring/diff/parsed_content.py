@@ -4,11 +4,10 @@ For example, ``when: a>1`` and ``when: a > 1`` have the same content, and so hav
 names, ``about`` or examples. The content of a node is a tuple of its class and the contents of its fields.
 """
 
-from dataclasses import fields, is_dataclass
 from functools import cache
 from typing import Final
 
-from podlaw.engine.syntax.expression_tree import Tree
+from podlaw.engine.syntax.expression_tree import Tree, list_fields
 from podlaw.engine.syntax.facts import Field
 from podlaw.engine.syntax.outline import Stage
 from podlaw.engine.syntax.rule_tree import Case, Definition, Rule
@@ -36,7 +35,7 @@ def content_of(*nodes: object) -> tuple[object, ...]:
 def list_compared_fields(class_: type) -> tuple[str, ...]:
     """Return the fields of a dataclass that can affect an answer; none for any other class."""
     ignored = _NEVER_COMPARED + _NOT_COMPARED.get(class_, ())
-    return tuple(field.name for field in fields(class_) if field.name not in ignored) if is_dataclass(class_) else ()
+    return list_fields(class_, ignored)
 
 
 def _reduce(node: object) -> object:
