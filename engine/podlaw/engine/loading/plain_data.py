@@ -8,13 +8,12 @@ import hashlib
 import marshal
 import sys
 from collections.abc import Callable, Mapping
-from dataclasses import fields, is_dataclass
+from dataclasses import fields
 from functools import cache
 from typing import Any, Final
 
 import msgspec
 
-from podlaw.engine.values.frozen import constructor
 from podlaw.engine.values.quantity import Notation, Quantity
 from podlaw.engine.values.quantity.syntax import ParsedQuantity
 from podlaw.engine.values.records import Record
@@ -60,7 +59,8 @@ def from_data(data: Any) -> Any:
     """Return the value that was converted to plain data; lists become tuples."""
     class_ = type(data)
     if class_ is tuple:
-        return _generate_builder(data[0])(*data)
+        create = _find_constructor(data[0])
+        return create(*[item if type(item) in _PLAIN else from_data(item) for item in data[1:]])
     if class_ is list:
         if not data:
             return ()
@@ -116,21 +116,6 @@ def _generate_converter(class_: Any, encoding: Encoding) -> Callable[[Any], Any]
     return converter
 
 
-@cache
-def _generate_builder(tag: str) -> Callable[..., Any]:
-    """Generate :func:`from_data` for the tuples of one tag, such as ``lambda _, v0, v1: create(v0, from_data(v1))``."""
-    if create := CONSTRUCTORS.get(tag):
-        return lambda _, *plain_values: create(*plain_values)
-
-    class_ = _find_class(tag)
-    names = [f"v{number}" for number in range(len(fields(class_)))]
-    arguments = [f"{name} if type({name}) in _PLAIN else from_data({name})" for name in names]
-    source = f"lambda _, {', '.join(names)}: create({', '.join(arguments)})"
-    scope = {"create": _choose_constructor(class_), "from_data": from_data, "_PLAIN": _PLAIN}
-    builder: Callable[..., Any] = eval(source, scope)  # noqa: S307
-    return builder
-
-
 def _build_quantity(*parts: Any) -> Quantity:
     mantissa, exponent, scale, is_big, notation, kept = parts
     return Quantity(ParsedQuantity(mantissa, exponent, scale, is_big, Notation(notation), kept))
@@ -140,24 +125,16 @@ CONSTRUCTORS: Final[dict[str, Callable[..., Any]]] = {_QUANTITY: _build_quantity
 """What :func:`from_data` calls for the tags that name no dataclass. ``packing.py`` adds its own."""
 
 
-def _find_class(name: str) -> Any:
-    """Return a dataclass of this package.
+@cache
+def _find_constructor(tag: str) -> Any:
+    """Return the dataclass of this package that a tag names, or its entry in :data:`CONSTRUCTORS`.
 
     :raises ValueError: if it names none.
     """
-    module, _, class_name = name.partition(":")
+    if tag in CONSTRUCTORS:
+        return CONSTRUCTORS[tag]
+    module, _, class_name = tag.partition(":")
     class_ = getattr(sys.modules.get(f"podlaw.{module}"), class_name, None)
-    if not module.startswith("engine.") or not is_dataclass(class_):
-        raise ValueError(f"{name} is not a dataclass of the engine")
-    return class_
-
-
-def _choose_constructor(class_: Any) -> Any:
-    if issubclass(class_, Record):
-        return class_
-
-    # A frozen dataclass is slow to create. The faster constructor only fills slots.
-    fields_are_slots = vars(class_).get("__slots__") == tuple(field.name for field in fields(class_))
-    if class_.__dataclass_params__.frozen and fields_are_slots and not hasattr(class_, "__post_init__"):
-        return constructor(class_)
+    if not module.startswith("engine.") or not hasattr(class_, "__match_args__"):
+        raise ValueError(f"{tag} is not a dataclass of the engine")
     return class_
