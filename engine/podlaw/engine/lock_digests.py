@@ -13,7 +13,6 @@ locks from before 0.7.0.
 import hashlib
 import json
 from collections.abc import Callable
-from dataclasses import replace
 from functools import partial
 from typing import Any, Final, NamedTuple
 
@@ -42,7 +41,6 @@ Lock = dict[str, LockEntry]
 class LockedRuleSet(NamedTuple):
     """One of a folder's rule sets, in the form in which it is hashed."""
 
-    name: str
     content: RuleSet
     is_copy: bool = False
     """Whether it replaces rules of an extended rule set. It has the version of that one, and so gets no entry."""
@@ -68,10 +66,10 @@ def digest_as_written(policy: Policy, files: RuleFiles, *, with_copies: bool = T
 
     groups = []
     for subpolicy, tree in trees.items():
-        rule_sets = [LockedRuleSet(rule_set.name, rule_set) for rule_set in added[subpolicy]]
+        rule_sets = [LockedRuleSet(rule_set) for rule_set in added[subpolicy]]
         run_order = [source for source in tree.sources() if tree.is_own(source.rule_set.place.file)]
         groups.append(RuleGroup(rule_sets, run_order))
-    locked_copies = [LockedRuleSet(copy.name, copy, is_copy=True) for copy in copies if with_copies]
+    locked_copies = [LockedRuleSet(copy, is_copy=True) for copy in copies if with_copies]
     groups.append(RuleGroup(locked_copies, run_order=[]))  # a copy runs where its original did
 
     lock = make_lock(policy, files, groups, digest_extended=partial(digest_as_written, with_copies=with_copies))
@@ -94,7 +92,7 @@ def make_lock(
             entry = make_entry(rule_set.content)
             rules.append(entry["digest"])
             if not rule_set.is_copy:
-                rule_set_entries[f"rule set {rule_set.name}"] = entry
+                rule_set_entries[f"rule set {rule_set.content.name}"] = entry
         rules += [(unqualified(source.stage), unqualified(source.rule_set.name)) for source in group.run_order]
 
     content = [_read_declarations(files), *extended_digests, *rules, *_read_own_kinds(policy.rules.tree)]
@@ -126,8 +124,7 @@ def parse_rule_sets(files: RuleFiles) -> list[RuleSet]:
 
 def _list_loaded_rule_sets(tree: PolicyTree) -> list[RuleSet]:
     """Return the rule sets of a policy that extends nothing, sorted by name. Nothing has been merged into them."""
-    rule_sets = [replace(rule_set, name=unqualified(rule_set.name)) for rule_set in tree.rule_sets.values()]
-    return sorted(rule_sets, key=lambda rule_set: rule_set.name)
+    return sorted(tree.rule_sets.values(), key=lambda rule_set: rule_set.name)
 
 
 def _split_added_from_copies(
