@@ -63,14 +63,12 @@ def _remove_folder(cleanup: Callable[[], None]) -> None:
         cleanup()
 
 
-@contextmanager
-def cleanup_on_termination() -> Iterator[None]:
+def cleanup_on_termination() -> AbstractContextManager[None]:
     """Let SIGTERM and SIGHUP remove the temporary folders of all threads before they end the process.
 
     A signal that is ignored, as under ``nohup``, or that already has a handler, is left alone.
     """
-    with _handling(_fatal_signals(), partial(_terminate, os.getpid())):
-        yield
+    return _handling(_fatal_signals(), partial(_terminate, os.getpid()))
 
 
 def termination_as_interrupt() -> AbstractContextManager[None]:

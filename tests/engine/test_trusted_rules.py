@@ -32,7 +32,7 @@ def test_an_error_shows_when_the_rule_is_needed_and_in_every_full_check(shipped)
     copy = shutil.copytree(shipped, shipped.parent / "copy" / "rules")
     for use in (
         lambda: policy.evaluate(REQUEST),
-        policy.rules.check,
+        policy.rules.check_affected,
         lambda: Policy.from_files(rule_files(shipped)),
         lambda: Policy.load(copy),
     ):

@@ -76,4 +76,4 @@ def test_from_1_38_only_the_copy_checks_what_a_resize_leaves_unchanged(copied):
 def test_a_copied_definition_keeps_its_internal_words_after_the_original_has_changed(tmp_path):
     path = "node/forecast/assumed-usage.yaml"
     folder = write(tmp_path / "copied", {"policy.yaml": MANIFEST, path: released_text(path)})
-    assert Policy.load(folder).rules.check()
+    assert Policy.load(folder).rules.check_affected()

@@ -13,7 +13,6 @@ import hashlib
 import marshal
 import os
 import stat
-import sys
 from collections.abc import Callable, Iterator
 from functools import cache
 from pathlib import Path
@@ -95,10 +94,7 @@ def no_garbage() -> Iterator[None]:
 
 
 def user_folder() -> Path | None:
-    """Return the user's folder for compiled policies, None if there is none whose owner can be checked."""
-    if sys.platform == "win32":
-        return None
-
+    """Return the user's folder for compiled policies, None for a user without a home."""
     cache_home = Path(os.environ.get("XDG_CACHE_HOME", ""))
     if cache_home.is_absolute():
         return cache_home / "podlaw"

@@ -15,7 +15,7 @@ from podlaw.engine.loading.digest_format import published_digest
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import Fill, Rank
 from podlaw.engine.syntax.facts import reached
-from podlaw.engine.syntax.rule_tree import Rule
+from podlaw.engine.syntax.rule_tree import Rule, definitions_in, group_versions
 from podlaw.engine.syntax.types import innermost
 
 
@@ -69,14 +69,10 @@ def _find_unreliable_keys(tree: PolicyTree, rule: Rule) -> Iterator[str]:
     """
     noted_kinds = {innermost(note.type).name for note in tree.fact_schema.notes.values()}
     empty_fields = {name for kind, name in tree.added_fields if kind in noted_kinds}
-
-    named_expressions = list(rule.lets)
-    for rule_set in tree.visible_rule_sets:
-        for definition in rule_set.definitions:
-            named_expressions += [(definition.name, expression) for expression in definition.trees]
+    definitions = group_versions(definitions_in(tree.visible_rule_sets))
 
     def words_behind(word: str) -> set[str]:
-        return words_in(*(expression for name, expression in named_expressions if name == word))
+        return words_in(*(value for name, value in rule.lets if name == word), *definitions.get(word, ()))
 
     for case in rule.cases:
         if not isinstance(case.effect, Rank):

@@ -4,8 +4,8 @@ That saves time, and the whole output is about the same rules, even if somebody 
 editors still follow edits, because they read the files themselves.
 """
 
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from pathlib import Path
 from typing import Any
@@ -13,14 +13,9 @@ from typing import Any
 _loaded_by_folder: ContextVar[dict[Path, Any]] = ContextVar("loaded_by_folder")
 
 
-@contextmanager
-def loading_once() -> Iterator[None]:
+def loading_once() -> AbstractContextManager[object]:
     """Within this block, ``Policy.load`` returns the same policy whenever it gets the same path."""
-    token = _loaded_by_folder.set({})
-    try:
-        yield
-    finally:
-        _loaded_by_folder.reset(token)
+    return _loaded_by_folder.set({})
 
 
 def load_once[Loaded](folder: Path, load: Callable[[Path], Loaded]) -> Loaded:

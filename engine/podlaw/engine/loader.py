@@ -28,6 +28,7 @@ import json
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 from podlaw.engine.errors import Place, PolicyError, Problem
@@ -81,9 +82,10 @@ def tree_of(files: RuleFiles, parse: Parse = parse_file, *, dropping: Dropping =
     root_rule_sets = list_rule_sets(chain.folders[0].values())
     main, subpolicies = merge_chain(chain.folders, dropping, simulates=files.simulates)
 
-    tree = replace(
-        _build_tree(main.files, chain.digest),
-        kinds=chain.kinds,
+    # These arguments describe the chain of folders, which is the same for all subpolicies.
+    new_tree = partial(
+        PolicyTree,
+        digest=chain.digest,
         extends=files.extends,
         folders=tuple(folder.folder for folder in files.extended_folders()),
         example_files=files.example_files(),
@@ -92,11 +94,13 @@ def tree_of(files: RuleFiles, parse: Parse = parse_file, *, dropping: Dropping =
         written=written if files.extends else (),
         has_shipped_root=files.is_shipped or files.extends_shipped,
     )
+    tree = _build_tree(main.files, partial(new_tree, kinds=chain.kinds))
 
-    subtrees = {name: _build_subpolicy(tree, name, merged, files) for name, merged in subpolicies.items()}
+    subtrees = {}
     for name, merged in subpolicies.items():
-        if files.extends_shipped and _is_untouched(subtrees[name], merged, root_rule_sets):
-            subtrees[name] = replace(subtrees[name], is_untouched=True)
+        subtree = _build_subpolicy(tree, merged, files, partial(new_tree, subfolder=name))
+        is_untouched = files.extends_shipped and _is_untouched(subtree, merged, root_rule_sets)
+        subtrees[name] = replace(subtree, is_untouched=is_untouched)
     switched_off = main.switched_off
     for subtree in subtrees.values():
         switched_off += subtree.switched_off
@@ -206,31 +210,17 @@ def _classify_root(files: RuleFiles, root: Files, parse: Parse) -> tuple[frozens
     return unshipped, rules_of_kubernetes(originals) | definitions
 
 
-def _build_subpolicy(main: PolicyTree, name: str, merged: Merged, files: RuleFiles) -> PolicyTree:
+def _build_subpolicy(main: PolicyTree, merged: Merged, files: RuleFiles, new_tree: partial[PolicyTree]) -> PolicyTree:
     """Return the tree of a subpolicy, with what it takes from the main policy."""
     is_shipped = files.extends_shipped and not merged.earlier_facts
-    tree = _build_tree(merged.files, main.digest, main.policy.minors, is_shipped=is_shipped)
+    tree = _build_tree(merged.files, new_tree, main.policy.minors, is_shipped=is_shipped)
 
     reader = Reader()
     shared = shared_rule_sets(reader, tree.policy, tree.rule_sets.values(), main)
     if tree.policy.handover is not None and not main.problems and not tree.problems:
         cross_checks.check_handover(reader, tree.policy.handover, main, tree)
 
-    tree = replace(
-        tree,
-        problems=tree.problems + reader.problems,
-        shared=shared,
-        subfolder=name,
-        switched_off=merged.switched_off,
-        # The rest describes the chain of folders, which is the same for all subpolicies.
-        extends=main.extends,
-        folders=main.folders,
-        example_files=main.example_files,
-        unshipped=main.unshipped,
-        of_kubernetes=main.of_kubernetes,
-        written=main.written,
-        has_shipped_root=main.has_shipped_root,
-    )
+    tree = replace(tree, problems=tree.problems + reader.problems, shared=shared, switched_off=merged.switched_off)
     return mark_own_fields(_mark_unread_fields(_fill_added_fields(tree, merged), files), files)
 
 
@@ -249,7 +239,7 @@ def _is_untouched(subpolicy: PolicyTree, merged: Merged, shipped: list[RuleSet])
 
 
 def _build_tree(
-    files: Files, digest: str, main_minors: tuple[str, ...] | None = None, *, is_shipped: bool = False
+    files: Files, new_tree: partial[PolicyTree], main_minors: tuple[str, ...] | None = None, *, is_shipped: bool = False
 ) -> PolicyTree:
     """Read the merged files of one policy or subpolicy, and check that they fit together."""
     reader = Reader()
@@ -284,7 +274,7 @@ def _build_tree(
 
     tables_are_typed = all(table.is_typed for rule_set in rule_sets.values() for table in rule_set.tables)
     facts_are_sound = tables_are_typed and not _has_problems(reader, facts.place.file)
-    return PolicyTree(policy, fact_schema, rule_sets, digest, reader.problems, facts_are_sound)
+    return new_tree(policy, fact_schema, rule_sets, problems=reader.problems, facts_are_sound=facts_are_sound)
 
 
 def _has_problems(reader: Reader, file: str) -> bool:

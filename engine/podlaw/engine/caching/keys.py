@@ -77,7 +77,7 @@ class PolicyKeys(Record, frozen=True):
         may_replace_shipped_rules = files.simulates
         # A user's rules can have any character, and Python's version decides which are letters.
         python = sys.version if files.extends or baseline else ""
-        rules_digest = _digest_values(digests, baseline, files.extends_shipped, may_replace_shipped_rules, python)
+        rules_digest = meaning(digests, baseline, files.extends_shipped, may_replace_shipped_rules, python).hex()
         return cls(
             folder=files.folder,
             rules_digest=rules_digest,
@@ -119,7 +119,7 @@ class PolicyKeys(Record, frozen=True):
         Checksums from the release reveal an edit of the shipped folder itself. A copy can have the same files, but does
         not count as edited in place, so it needs another key.
         """
-        return f"{self.folder_digest}/{result}/{_digest_values(read_release_record(), self.is_shipped)}"
+        return f"{self.folder_digest}/{result}/{meaning(read_release_record(), self.is_shipped).hex()}"
 
     def checked_rules(self) -> str:
         """Return the key of the collection of rules and definitions that have passed a check.
@@ -206,11 +206,6 @@ def file_key(file: RuleFile) -> bytes:
 def kinds_key(text: str) -> str:
     """Return the key of the parsed ``kinds.yaml``, which is made from its text alone."""
     return f"kinds/{text}"
-
-
-def _digest_values(*values: object) -> str:
-    """Return a digest of the structure of some values, which ignores where in a file they are written."""
-    return meaning(*values).hex()
 
 
 def _digest_files(files: Iterable[RuleFile]) -> str:

@@ -20,7 +20,6 @@ from podlaw.engine.copies.fingerprints import (
 from podlaw.engine.loading.declarations import list_definitions
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.released_copies import is_released, is_released_name
-from podlaw.engine.syntax.internal_words import folder_of
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
 from podlaw.engine.syntax.tables import Table
 from podlaw.engine.values.records import Record
@@ -79,7 +78,8 @@ def _compare_folders(tree: PolicyTree) -> list[CopiedDeclaration]:
 
     declarations: list[CopiedDeclaration] = []
     for rule_set in written:
-        base = _list_extended(tree, rule_set)
+        depth = tree.depth_of(rule_set.place)
+        base = [other for other in tree.written if tree.depth_of(other.place) < depth]
         original = next((candidate for candidate in base if candidate.name == rule_set.name), None)
         adds_rules = bool(rule_set.rules) and rule_set.place.file in unmerged_files
         if original and not adds_rules and not rule_set.replacements:
@@ -87,12 +87,6 @@ def _compare_folders(tree: PolicyTree) -> list[CopiedDeclaration]:
         else:
             declarations += _compare_namesakes(rule_set, base, own_words, tree.policy.minors)
     return declarations
-
-
-def _list_extended(tree: PolicyTree, rule_set: RuleSet) -> Sequence[RuleSet]:
-    """Return the rule sets of the folders that come before the folder of a rule set."""
-    folders = [folder_of(other.place.file) for other in tree.written]
-    return tree.written[: folders.index(folder_of(rule_set.place.file))]
 
 
 def _compare_copy(

@@ -15,6 +15,7 @@ The search works on unchecked rules, because an edit in a copied file can be the
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator
+from functools import cache
 from typing import NamedTuple
 
 from podlaw.engine.copies.fingerprints import Declaration, select_active
@@ -48,8 +49,8 @@ class UserIndex:
 
     def __init__(self, tree: PolicyTree) -> None:
         """Each subpolicy is indexed when it is first needed."""
-        self._trees = {"": tree, **tree.parts}
-        self._indexes: dict[str, dict[str, list[_User]]] = {}
+        self._trees = trees = {"": tree, **tree.parts}
+        self._index_of = cache(lambda subpolicy: _index_words(trees[subpolicy]))
 
     def find_uses(self, written: Declaration, minors: Collection[str], *, only_values: bool = False) -> list[Use]:
         """Return the uses of a definition or table. With ``only_values``, ``keys of TABLE`` is not a use."""
@@ -66,14 +67,11 @@ class UserIndex:
         A user is visited once for each set of files that leads to it. An author may have to copy the files of every
         route to a rule, so the first route is not enough.
         """
-        if subpolicy not in self._indexes:
-            self._indexes[subpolicy] = _index_words(self._trees[subpolicy])
-
         waiting: list[tuple[Declaration, frozenset[str]]] = [(target, frozenset())]
         visited: set[tuple[str, frozenset[str]]] = set()
         while waiting:
             used, files = waiting.pop(0)
-            for user in self._indexes[subpolicy][used.name]:
+            for user in self._index_of(subpolicy)[used.name]:
                 route = files | {user.declaration.place.file}
                 if (user.name, route) in visited:
                     continue

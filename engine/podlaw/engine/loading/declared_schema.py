@@ -14,7 +14,6 @@ class DeclaredSchema(NamedTuple):
     """By section and name: ``facts["inputs"]["team"]``."""
     fields: dict[str, dict[str, Node]]
     """By kind and name: ``fields["Team"]["size"]``."""
-    kinds: set[str]
     kinds_with_about: set[str]
 
 
@@ -26,7 +25,6 @@ def read_declared_schema(file: Node | None) -> DeclaredSchema:
     return DeclaredSchema(
         facts={section: _entries(sections.get(section)) for section in _SECTIONS},
         fields={name: _entries(kind.get("fields")) for name, kind in kinds.items()},
-        kinds=set(kinds),
         kinds_with_about={name for name, kind in kinds.items() if "about" in kind},
     )
 

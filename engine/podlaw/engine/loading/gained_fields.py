@@ -91,12 +91,10 @@ def gained_fields(fields: _Fields, original: OriginalNames) -> dict[str, list[st
 
 def _list_added_fields(old: FactSchema, new: FactSchema) -> dict[str, list[str]]:
     """Return the fields that the new schema adds to the kinds of the old one, by kind."""
-    added = {}
-    for name, kind in new.kinds.items():
-        if name in old.kinds:
-            fields = [field for field in kind.fields if field not in old.kinds[name].fields]
-            if fields:
-                added[name] = fields
+    added: dict[str, list[str]] = {}
+    for kind, name in new.all_fields():
+        if kind in old.kinds and name not in old.kinds[kind].fields:
+            added.setdefault(kind, []).append(name)
     return added
 
 

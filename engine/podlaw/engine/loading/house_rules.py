@@ -7,7 +7,6 @@ Such a folder is usually a full copy of the rules of some release, with edits. A
 import re
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
-from functools import lru_cache
 from typing import Final
 
 from podlaw.engine.errors import Place, PolicyError
@@ -20,7 +19,7 @@ from podlaw.engine.syntax.rule_tree import Rule, RuleSet
 RELEASED: Final = Record[list[str]]("released_rules.json")
 """The fingerprints of the rules of all releases; ``python -m scripts.released_rules`` writes them."""
 
-_RULE_SET: Final = re.compile(rb"^ruleset: (\S+)", re.MULTILINE)
+_RULE_SET: Final = re.compile(rb"\nruleset: (\S+)")  # a search for line breaks is faster than one for `^`
 
 
 def fingerprint(rule: Rule) -> str:
@@ -51,13 +50,8 @@ def compare_with_shipped(
 def _parse_originals(shipped: Iterable[RuleFile], edited: list[RuleSet], parse: Parse) -> Iterator[RuleSet]:
     names = {rule_set.name.encode() for rule_set in edited}
     for file in shipped:
-        if isinstance(file.data, bytes) and _rule_set_name(file.data) in names:
+        header = _RULE_SET.search(b"\n" + file.data) if isinstance(file.data, bytes) else None
+        if header and header[1] in names:
             with suppress(PolicyError):  # someone is editing the shipped rules
                 if original := parse(file).rule_set:
                     yield original
-
-
-@lru_cache(maxsize=512)  # a file without a rule set is searched to its end
-def _rule_set_name(data: bytes) -> bytes | None:
-    match = _RULE_SET.search(data)
-    return match[1] if match else None

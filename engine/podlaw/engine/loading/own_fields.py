@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from podlaw.engine.loading.policy_tree import PolicyTree
-from podlaw.engine.loading.shipped_facts import shipped_facts, shipped_locations
+from podlaw.engine.loading.shipped_facts import shipped_facts
 from podlaw.engine.syntax.facts import FactSchema, Field, Kind, reachable
 from podlaw.engine.syntax.field_paths import FieldName, list_field_paths
 from podlaw.engine.syntax.field_types import has_empty_value
@@ -69,16 +69,12 @@ def _reinterprets_text(field: Field, kind: Kind) -> bool:
 
 def _find_added_to_copy(schema: FactSchema) -> set[FieldName]:
     """Return the fields that the built-in rules have neither under that name, nor with that type at that path."""
-    added = _list_field_names(schema).difference(*map(_list_field_names, shipped_facts()))
+    added = set(schema.all_fields()).difference(*(shipped.all_fields() for shipped in shipped_facts()))
     if not added:
         return added
-    known = shipped_locations()
+    known = {(at.input, at.path, at.field.type) for shipped in shipped_facts() for at in list_field_paths(shipped)}
     renamed = {at.name for at in list_field_paths(schema) if (at.input, at.path, at.field.type) in known}
     return added - renamed
-
-
-def _list_field_names(schema: FactSchema) -> set[FieldName]:
-    return {(kind.name, name) for kind in schema.kinds.values() for name in kind.fields}
 
 
 def _list_kinds_within(schema: FactSchema, inputs: set[str]) -> set[str]:

@@ -40,7 +40,7 @@ class SchemaClashes:
 
     def _find_kinds(self) -> set[str]:
         """Return the repeated kinds that the folder gives an ``about``, and uses. To others, it only adds fields."""
-        newer_kinds = self._base.schema.kinds.difference(self._original.kinds)
+        newer_kinds = self._base.schema.fields.keys() - self._original.kinds
         repeated = self._folder.schema.kinds_with_about & newer_kinds
         if not repeated:
             return set()

@@ -18,12 +18,10 @@ def unread_fields(schema: FactSchema, rule_sets: Collection[RuleSet], files: Rul
     """Return the fields that an evaluation can do without. In doubt, a field counts as read."""
     kinds_of_notes = {innermost(note.type).name for note in schema.notes.values()}
     unread = set()
-    for kind in schema.kinds.values():
-        if kind.name in kinds_of_notes:  # a rule that leaves a note sets all its fields
-            continue
-        for field in kind.fields.values():
-            if field.only_if_read and not _is_read(schema, kind.name, field.name, rule_sets, files):
-                unread.add((kind.name, field.name))
+    for (kind, name), field in schema.all_fields().items():
+        is_set_by_rules = kind in kinds_of_notes  # a rule that leaves a note sets all its fields
+        if field.only_if_read and not is_set_by_rules and not _is_read(schema, kind, name, rule_sets, files):
+            unread.add((kind, name))
     return frozenset(unread)
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Set
 
 from podlaw.engine.syntax.expression_tree import list_nodes
+from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.rule_tree import Definition
 from podlaw.engine.syntax.tables import Table
 
@@ -10,12 +11,8 @@ from podlaw.engine.syntax.tables import Table
 def find_dependents(candidates: Iterable[Definition | Table], names: Set[str]) -> list[Definition | Table]:
     """Return the candidates that use one of the names, directly or through other candidates."""
     words_of_candidates = [(candidate, set(used_words(candidate))) for candidate in candidates]
-    while True:
-        dependents = [candidate for candidate, words in words_of_candidates if not words.isdisjoint(names)]
-        new_names = {dependent.name for dependent in dependents} - names
-        if not new_names:
-            return dependents
-        names = names | new_names
+    affected = reached(names, lambda name: (user.name for user, words in words_of_candidates if name in words))
+    return [candidate for candidate, words in words_of_candidates if not words.isdisjoint(affected)]
 
 
 def used_words(node: object) -> Iterable[str]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.checker.rules import RuleChecker
@@ -12,7 +12,7 @@ from podlaw.engine.loading.gained_fields import (
 )
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.qualifying import rewritten
-from podlaw.engine.paths.finder import Findings, PathFinder
+from podlaw.engine.paths.finder import Findings, PathFinder, rewrite_node
 from podlaw.engine.paths.schema import BUILT_IN_KINDS, PathSchema
 from podlaw.engine.syntax import types
 from podlaw.engine.syntax.api_fields import fields_of, list_entries
@@ -60,7 +60,7 @@ class _Search:
         self._tree = tree
         self._paths = paths
         self._rule_sets = rule_sets
-        self._findings = Findings()
+        self._findings: Findings = {}
 
         # A rule can only get to a path through the first step of one, or through a definition that has such a step.
         self._telling_words = self._list_first_steps()
@@ -112,7 +112,7 @@ class _Search:
         return self._apply_findings(rule)
 
     def _apply_findings[Part](self, part: Part) -> Part:
-        if not self._findings.by_node:
+        if not self._findings:
             return part
-        result: Part = rewritten(part, self._findings.rewrite)
+        result: Part = rewritten(part, partial(rewrite_node, self._findings))
         return result

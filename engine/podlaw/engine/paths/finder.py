@@ -43,23 +43,21 @@ class _Path(NamedTuple):
         return replace(last_step, word=self.field, parts=(start,), api_field=self.api_field)
 
 
-class Findings:
-    """What the nodes of some expressions have turned out to be, by their place and their text."""
+Findings = dict[tuple[Place, str], _Path | Problem]
+"""What the nodes of some expressions have turned out to be, by their place and their text."""
 
-    def __init__(self) -> None:
-        self.by_node: dict[tuple[Place, str], _Path | Problem] = {}
 
-    def rewrite(self, node: object) -> object:
-        """Return a node of a rule set; a path becomes its field, and a mistake a placeholder that reports it."""
-        if not isinstance(node, Tree) or node.form not in ("field", "compare"):
-            return node
-
-        match self.by_node.get((node.place, node.written)):
-            case _Path() as path:
-                return path.replace_steps(node)
-            case Problem() as mistake:  # a longer path can still lead through it, so it keeps its parts
-                return replace(placeholder_for(mistake), parts=node.parts)
+def rewrite_node(findings: Findings, node: object) -> object:
+    """Return a node of a rule set; a path becomes its field, and a mistake a placeholder that reports it."""
+    if not isinstance(node, Tree) or node.form not in ("field", "compare"):
         return node
+
+    match findings.get((node.place, node.written)):
+        case _Path() as path:
+            return path.replace_steps(node)
+        case Problem() as mistake:  # a longer path can still lead through it, so it keeps its parts
+            return replace(placeholder_for(mistake), parts=node.parts)
+    return node
 
 
 class PathFinder(Checker):
@@ -71,7 +69,7 @@ class PathFinder(Checker):
         super().__init__(replace(policy, fact_schema=paths.schema), definitions)
         self.gives_advice = False
         self._paths = paths
-        self._found = findings.by_node
+        self._found = findings
 
     def _check_member(self, owner: Term, tree: Tree, scope: Scope) -> Term:
         """Check the name after a dot. A *group* is an object that is always there, such as `pod.spec`."""
