@@ -6,7 +6,7 @@ Loading takes these steps, most of them in ``loading/``. It repeats steps 3 to 5
    enough to find compiled rules in the cache.
 2. Check each file against its JSON Schema, and parse it (``parsed_files.py``). No file depends on another, so each
    result can be cached.
-3. Give each subpolicy the stages and files that refer to it (``subpolicy_extension.py``).
+3. Give each subpolicy the stages and files that refer to it (``chain.py``).
 4. Rename the declarations whose names the base uses too (``shadowing.py``, ``qualifying.py``).
 5. Merge the facts, switch off or replace rules, and insert stages (``extension.py``, ``replacing.py``, ``stages.py``).
    The result is the base of the next folder.

@@ -13,7 +13,7 @@ The loader cannot simply apply them everywhere, because folders of earlier relea
 The warnings do not change the exit status, even with ``--strict``. A server logs them as the event ``partial edit``.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
 from podlaw.engine.checker.dependencies import find_used_words
@@ -21,16 +21,24 @@ from podlaw.engine.copies.comparison import CopiedDeclaration, list_copies
 from podlaw.engine.copies.edits import Edit, find_unedited_rules, list_edits
 from podlaw.engine.copies.fingerprints import Declaration, group_variants
 from podlaw.engine.copies.users import UserIndex
-from podlaw.engine.copies.varying_units import check_varying_units
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import Conclude, Fill
+from podlaw.engine.syntax.expression_tree import Tree, list_nodes
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
 from podlaw.engine.syntax.tables import Table
 
 FULL_COPY: Final = "see `A copy of all rules` in docs/extending.md"
 _MAX_FILES: Final = 8
 """If an author would have to copy more files than this, a copy of all rules is simpler."""
+
+_WHOLE_NUMBER = "compared"
+_VARYING = frozenset((_WHOLE_NUMBER, "ratioToCompare", "maxRatioToCompare"))
+"""The shipped definitions whose unit depends on the version."""
+_VARYING_HINT = (
+    "write the comparison without the names that start with `compared`, "
+    "as in `limit > max * 1.5` or `amount(limit) > amount(request) * amount(ratio)`"
+)
 
 
 def find_partial_edits(tree: PolicyTree) -> list[Problem]:
@@ -44,7 +52,7 @@ def find_partial_edits(tree: PolicyTree) -> list[Problem]:
             warnings += _check_reporting_rule(tree, edit.declaration)
         for variant in edit.declaration.variants:
             if isinstance(variant, Rule):
-                warnings += check_varying_units(variant)
+                warnings += _check_varying_units(variant)
     return sorted(warnings)
 
 
@@ -174,3 +182,28 @@ def group_defaults(rule_sets: Iterable[RuleSet]) -> Iterable[list[str]]:
             for kind in {case.effect.kind for case in rule.cases if isinstance(case.effect, Fill)}:
                 groups.setdefault((rule.source, kind), []).append(rule.finding(rule_set.name))
     return groups.values()
+
+
+def _check_varying_units(rule: Rule) -> Iterator[Problem]:
+    """Yield a warning for each comparison that means something different in each Kubernetes version.
+
+    A rule can compare two values whose unit depends on the version, such as ``comparedLimit > comparedMax``. The unit
+    cancels out there, but not in ``comparedLimit > comparedMax + 100``.
+    """
+    varying = {name: value.word for name, value in rule.lets if value.form == "call" and value.word in _VARYING}
+    for comparison in (node for node in list_nodes(rule) if node.form == "compare"):
+        names = sorted(node.word for node in comparison.walk() if node.form == "name" and node.word in varying)
+        if names and not all(_scales_with_unit(side, varying) for side in comparison.parts):
+            message = f"the type and unit of `{names[0]}` depend on the Kubernetes version, so this comparison may too"
+            yield comparison.place.problem(message, _VARYING_HINT)
+
+
+def _scales_with_unit(value: Tree, varying: Mapping[str, str]) -> bool:
+    """Whether a value is 0, one of the varying names, or a sum or multiple of those."""
+    if value.form == "binary" and value.word in ("+", "-"):
+        return all(_scales_with_unit(operand, varying) for operand in value.parts)
+    if value.form == "binary" and value.word == "*":
+        scaled, factor = sorted(value.parts, key=lambda operand: operand.form == "number")
+        is_valid_factor = factor.word.isdigit() or varying.get(scaled.word) != _WHOLE_NUMBER
+        return factor.form == "number" and is_valid_factor and _scales_with_unit(scaled, varying)
+    return value.word in varying or value.word == "0"

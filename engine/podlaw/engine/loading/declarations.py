@@ -9,18 +9,58 @@
 ``shadowing.py`` compares these with the names of the extended policy, to find those that must be renamed.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
-from typing import NamedTuple
+from collections.abc import Iterable, Iterator
+from typing import Any, NamedTuple
 
-from podlaw.engine.loading.declared_schema import DeclaredSchema, read_declared_schema
-from podlaw.engine.loading.parsed_files import ParsedFile
+from podlaw.engine.loading.parsed_files import Files, ParsedFile
 from podlaw.engine.loading.stages import anchor_of, list_stages
 from podlaw.engine.syntax.rule_files import MANIFEST
 from podlaw.engine.syntax.rule_tree import Definition, RuleSet
 from podlaw.engine.syntax.tables import Table
-from podlaw.engine.syntax.yaml_nodes import as_mapping
+from podlaw.engine.syntax.yaml_nodes import Mapping, Node, as_mapping, plain_value
 
 FACTS = "facts.yaml"
+
+_SECTIONS = "inputs", "notes", "memories", "conclusions"
+
+
+class DeclaredSchema(NamedTuple):
+    """The declarations in a ``facts.yaml``, each a YAML node such as ``{type: text}``."""
+
+    facts: dict[str, dict[str, Node]]
+    """By section and name: ``facts["inputs"]["team"]``."""
+    fields: dict[str, dict[str, Node]]
+    """By kind and name: ``fields["Team"]["size"]``."""
+    kinds_with_about: set[str]
+
+
+def read_declared_schema(file: Node | None) -> DeclaredSchema:
+    """Return the declarations in a ``facts.yaml``. A missing or malformed section counts as empty."""
+    sections = _entries(file)
+    kind_nodes = _entries(sections.get("kinds"))
+    kinds = {name: _entries(node) for name, node in kind_nodes.items()}
+    return DeclaredSchema(
+        facts={section: _entries(sections.get(section)) for section in _SECTIONS},
+        fields={name: _entries(kind.get("fields")) for name, kind in kinds.items()},
+        kinds_with_about={name for name, kind in kinds.items() if "about" in kind},
+    )
+
+
+def declared_meaning(node: Node) -> Any:
+    """Return an entry of ``facts.yaml`` without its text for readers, and without who may use it."""
+    value = plain_value(node)
+    if not isinstance(value, dict):
+        return value
+    return {key: content for key, content in value.items() if key not in ("about", "internal")}
+
+
+def kind_of(node: Node) -> str:
+    """Return the last word of a declared type: ``Pod`` for ``optional list of Pod``."""
+    return as_mapping(node).text_at("type").rpartition(" ")[2]
+
+
+def _entries(node: Node | None) -> dict[str, Node]:
+    return {key.value: value for key, value in node.entries} if isinstance(node, Mapping) else {}
 
 
 class Declarations(NamedTuple):
@@ -39,7 +79,7 @@ class Declarations(NamedTuple):
     """The names of all definitions, tables and facts."""
 
 
-def read_declarations(files: Mapping[str, ParsedFile]) -> Declarations:
+def read_declarations(files: Files) -> Declarations:
     """Return the declarations of a folder."""
     stages = list_stages(as_mapping(files[MANIFEST].node))
 

@@ -15,8 +15,7 @@ extend them (``original_names.py``). ``released_copies.py`` deals with the copie
 
 from collections.abc import Collection
 
-from podlaw.engine.loading.declarations import Declarations, list_definitions, list_rule_sets
-from podlaw.engine.loading.declared_schema import read_declared_schema
+from podlaw.engine.loading.declarations import Declarations, list_definitions, list_rule_sets, read_declared_schema
 from podlaw.engine.loading.original_names import OriginalNames
 from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.loading.plain_data import meaning

@@ -1,6 +1,6 @@
 """Merges the ``facts.yaml`` of a folder into that of the policy that it extends."""
 
-from podlaw.engine.loading.declared_schema import declared_meaning
+from podlaw.engine.loading.declarations import declared_meaning
 from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.yaml_nodes import Mapping, Sequence, Text, as_mapping

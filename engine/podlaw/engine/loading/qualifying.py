@@ -2,6 +2,8 @@
 
 Words in expressions are qualified by their spelling alone. The checker, which knows scopes and types, falls back to the
 written name for a variable, and for a field of another kind.
+
+If the extended policy has renamed a kind, and listed it under ``former names``, the folder gets the present name too.
 """
 
 from collections.abc import Callable, Container
@@ -12,14 +14,14 @@ from typing import Any
 
 from podlaw.engine.errors import Place
 from podlaw.engine.loading.declarations import FACTS
-from podlaw.engine.loading.parsed_files import ParsedFile
+from podlaw.engine.loading.parsed_files import Files, ParsedFile
 from podlaw.engine.loading.shadowing import Shadows
 from podlaw.engine.syntax.effects import Choose, Conclude, NewFact, Rank
 from podlaw.engine.syntax.expression_tree import SCALARS, Tree, list_fields
 from podlaw.engine.syntax.rule_files import MANIFEST
 from podlaw.engine.syntax.rule_tree import Definition, Example, RuleSet
 from podlaw.engine.syntax.tables import Table
-from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Sequence, Text
+from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Sequence, Text, as_mapping
 from podlaw.engine.values.own_names import qualified, unqualified
 
 _Path = tuple[str, ...]
@@ -32,7 +34,7 @@ def qualify(path: str, file: ParsedFile, shadows: Shadows) -> ParsedFile:
     if not has_clashes:
         return file
     if file.node is not None and path in (MANIFEST, FACTS):
-        return replace(file, node=rename_in_yaml(file.node, (), partial(_qualify_in_yaml, shadows)))
+        return replace(file, node=_rename_in_yaml(file.node, (), partial(_qualify_in_yaml, shadows)))
 
     rule_set = rewritten(file.rule_set, partial(_qualify_in_rules, shadows=shadows))
     stage = file.stage
@@ -49,17 +51,17 @@ def _qualify_type(words: str, shadows: Shadows) -> str:
     return " ".join(_qualify_name(word, shadows.kinds) for word in words.split())
 
 
-def rename_in_yaml(node: Node, path: _Path, rename: Callable[[_Path, str], str]) -> Node:
+def _rename_in_yaml(node: Node, path: _Path, rename: Callable[[_Path, str], str]) -> Node:
     """Return a node with its keys and texts renamed; the path of a key is that of its mapping."""
     if isinstance(node, Text):
         return replace(node, value=rename(path, node.value))
     if isinstance(node, Sequence):
-        return replace(node, items=tuple(rename_in_yaml(item, path, rename) for item in node.items))
+        return replace(node, items=tuple(_rename_in_yaml(item, path, rename) for item in node.items))
 
     entries = []
     for key, value in node.entries:
         new_key = replace(key, value=rename(path, key.value))
-        entries.append((new_key, rename_in_yaml(value, (*path, key.value), rename)))
+        entries.append((new_key, _rename_in_yaml(value, (*path, key.value), rename)))
     renamed = replace(node, entries=tuple(entries))
     return _restore_anchor(renamed) if path == ("stages",) else renamed
 
@@ -155,3 +157,49 @@ def _qualify_word(node: Tree, shadows: Shadows) -> str:
         case "call":
             return _qualify_name(node.word, shadows.called_words)
     return node.word
+
+
+def with_present_names(base: Files, folder: Files) -> Files:
+    """Return the files of a folder with each former name of a kind replaced by its present name in ``base``.
+
+    A kind that the folder declares with ``about`` is the folder's own, and keeps its name.
+    """
+    described = {name for name, kind in _read_kinds(folder).items() if kind.get("about") is not None}
+    new_names = {}
+    for name, kind in _read_kinds(base).items():
+        for former in kind.texts_at("former names"):
+            if former not in described:
+                new_names[former] = name
+    if not new_names:
+        return dict(folder)
+
+    files = {}
+    for path, file in folder.items():
+        if path == FACTS and file.node is not None:
+            files[path] = replace(file, node=_rename_in_yaml(file.node, (), partial(_rename_in_facts, new_names)))
+        else:
+            files[path] = replace(file, rule_set=rewritten(file.rule_set, partial(_rename_in_rules, new_names)))
+    return files
+
+
+def _read_kinds(files: Files) -> dict[str, Mapping]:
+    facts = as_mapping(files[FACTS].node if FACTS in files else None)
+    return {name.value: as_mapping(kind) for name, kind in facts.mapping_at("kinds").entries}
+
+
+def _rename_type(new_names: dict[str, str], words: str) -> str:
+    """Rename the kinds in a phrase such as ``optional list of Pod``."""
+    return " ".join(new_names.get(word, word) for word in words.split())
+
+
+def _rename_in_facts(new_names: dict[str, str], path: tuple[str, ...], text: str) -> str:
+    can_name_kind = path == ("kinds",) or path[-1:] == ("type",)
+    return _rename_type(new_names, text) if can_name_kind else text
+
+
+def _rename_in_rules(new_names: dict[str, str], node: object) -> object:
+    if isinstance(node, Definition):
+        return replace(node, given=tuple((name, _rename_type(new_names, words)) for name, words in node.given))
+    if isinstance(node, Tree) and node.form == "fact":
+        return replace(node, word=_rename_type(new_names, node.word))
+    return node

@@ -21,8 +21,7 @@ A name is *original* if the shipped rules have had it since before any folder co
 
 from collections.abc import Collection
 
-from podlaw.engine.loading.declarations import Declarations
-from podlaw.engine.loading.declared_schema import declared_meaning, kind_of
+from podlaw.engine.loading.declarations import Declarations, declared_meaning, kind_of
 from podlaw.engine.loading.original_names import OriginalNames
 from podlaw.engine.loading.word_usage import used_words
 from podlaw.engine.syntax.internal_words import misuse, owner_of
