@@ -33,10 +33,11 @@ def qualify(path: str, file: ParsedFile, shadows: Shadows) -> ParsedFile:
     has_clashes = any((shadows.stages, shadows.rule_sets, shadows.words))
     if not has_clashes:
         return file
+    new_kinds = {kind: qualified(kind) for kind in shadows.kinds}
     if file.node is not None and path in (MANIFEST, FACTS):
-        return replace(file, node=_rename_in_yaml(file.node, (), partial(_qualify_in_yaml, shadows)))
+        return replace(file, node=_rename_in_yaml(file.node, (), partial(_qualify_in_yaml, shadows, new_kinds)))
 
-    rule_set = rewritten(file.rule_set, partial(_qualify_in_rules, shadows=shadows))
+    rule_set = rewritten(file.rule_set, lambda node: _qualify_in_rules(_rename_kinds(new_kinds, node), shadows))
     stage = file.stage
     if stage is not None:
         stage = replace(stage, value=_qualify_name(stage.value, shadows.stages))
@@ -45,10 +46,6 @@ def qualify(path: str, file: ParsedFile, shadows: Shadows) -> ParsedFile:
 
 def _qualify_name(name: str, clashing: Container[str]) -> str:
     return qualified(name) if name in clashing else name
-
-
-def _qualify_type(words: str, shadows: Shadows) -> str:
-    return " ".join(_qualify_name(word, shadows.kinds) for word in words.split())
 
 
 def _rename_in_yaml(node: Node, path: _Path, rename: Callable[[_Path, str], str]) -> Node:
@@ -79,7 +76,7 @@ def _restore_anchor(stage: Mapping) -> Mapping:
     return replace(stage, entries=tuple(entries))
 
 
-def _qualify_in_yaml(shadows: Shadows, path: _Path, text: str) -> str:
+def _qualify_in_yaml(shadows: Shadows, new_kinds: dict[str, str], path: _Path, text: str) -> str:
     """Qualify a text in ``policy.yaml`` or ``facts.yaml``. Its path shows what sort of name it is."""
     names: Container[str] = ()
     match path:
@@ -96,7 +93,7 @@ def _qualify_in_yaml(shadows: Shadows, path: _Path, text: str) -> str:
         case (section,):
             names = shadows.facts.get(section, ())
         case ("kinds", _, "fields", _, "type") | (_, _, "type"):
-            return _qualify_type(text, shadows)
+            return _rename_type(new_kinds, text)
     return _qualify_name(text, names)
 
 
@@ -122,18 +119,15 @@ def rewritten(node: Any, change: Callable[[Any], object]) -> Any:
 
 
 def _qualify_in_rules(node: object, shadows: Shadows) -> object:
-    """Return one node of a rule set with qualified names."""
+    """Return one node of a rule set with qualified names, except for those of kinds."""
     conclusions = shadows.facts["conclusions"]
     match node:
         case Tree():
             node = replace(node, word=_qualify_word(node, shadows))
         case RuleSet():
             node = replace(node, name=_qualify_name(node.name, shadows.rule_sets))
-        case Table():
+        case Table() | Definition():
             node = replace(node, name=_qualify_name(node.name, shadows.definitions))
-        case Definition():
-            given = tuple((name, _qualify_type(words, shadows)) for name, words in node.given)
-            node = replace(node, name=_qualify_name(node.name, shadows.definitions), given=given)
         case NewFact():
             node = replace(node, into=_qualify_name(node.into, shadows.facts["notes"] | shadows.facts["memories"]))
         case Conclude():
@@ -148,8 +142,6 @@ def _qualify_in_rules(node: object, shadows: Shadows) -> object:
 
 def _qualify_word(node: Tree, shadows: Shadows) -> str:
     match node.form:
-        case "fact":
-            return _qualify_type(node.word, shadows)
         case "name":
             return _qualify_name(node.word, shadows.bare_words)
         case "field":
@@ -178,7 +170,7 @@ def with_present_names(base: Files, folder: Files) -> Files:
         if path == FACTS and file.node is not None:
             files[path] = replace(file, node=_rename_in_yaml(file.node, (), partial(_rename_in_facts, new_names)))
         else:
-            files[path] = replace(file, rule_set=rewritten(file.rule_set, partial(_rename_in_rules, new_names)))
+            files[path] = replace(file, rule_set=rewritten(file.rule_set, partial(_rename_kinds, new_names)))
     return files
 
 
@@ -197,7 +189,7 @@ def _rename_in_facts(new_names: dict[str, str], path: tuple[str, ...], text: str
     return _rename_type(new_names, text) if can_name_kind else text
 
 
-def _rename_in_rules(new_names: dict[str, str], node: object) -> object:
+def _rename_kinds(new_names: dict[str, str], node: object) -> object:
     if isinstance(node, Definition):
         return replace(node, given=tuple((name, _rename_type(new_names, words)) for name, words in node.given))
     if isinstance(node, Tree) and node.form == "fact":
