@@ -5,6 +5,7 @@ The lines use the words of rule files, but are not YAML. Each holds one setting 
 """
 
 from collections.abc import Iterator
+from typing import Any
 
 from podlaw.authoring.diff.parsed_content import list_compared_fields
 from podlaw.engine.errors import Place
@@ -153,7 +154,7 @@ def _append_versions(line: str, since: str, until: str) -> str:
     return line
 
 
-def _join_texts(node: object) -> str:
+def _join_texts(node: Any) -> str:
     """Return the texts and expressions in a part of a rule as its author wrote them, separated by commas."""
     if isinstance(node, Tree | str):
         return str(node)

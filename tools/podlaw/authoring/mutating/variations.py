@@ -10,13 +10,13 @@ fields such as ``requests`` and ``limits``. Explanatory texts stay unchanged.
 
 import re
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import fields, is_dataclass, replace
+from dataclasses import is_dataclass, replace
 from itertools import pairwise
 from typing import Any, Final
 
 from podlaw.engine.errors import Place
 from podlaw.engine.syntax.effects import Conclude
-from podlaw.engine.syntax.expression_tree import Tree, bare_names, expressions
+from podlaw.engine.syntax.expression_tree import Tree, bare_names, expressions, list_fields
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.rule_tree import Binding, Definition, Rule
 from podlaw.engine.values.records import Record
@@ -128,11 +128,9 @@ def _vary(node: Any, neighbours: Neighbours) -> Iterator[Variation]:
 
 def _vary_fields(node: Any, neighbours: Neighbours) -> Iterator[Variation]:
     """Yield every copy of a dataclass in which something inside one field is changed."""
-    for field in fields(node):
-        if field.name in LEFT_ALONE:
-            continue
-        for variation in _vary(getattr(node, field.name), neighbours):
-            new_node = replace(node, **{field.name: variation.becomes})
+    for name in list_fields(node.__class__, LEFT_ALONE):
+        for variation in _vary(getattr(node, name), neighbours):
+            new_node = replace(node, **{name: variation.becomes})
             if isinstance(new_node, Tree):
                 # Trees with equal text count as equal, so the text must change too.
                 new_node = replace(new_node, written=f"{new_node.written} ({variation.change})")
