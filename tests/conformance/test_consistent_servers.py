@@ -185,10 +185,10 @@ def test_a_fault_in_one_form_fails(policy, change_request, complaint):
 
 @pytest.mark.parametrize("status", ["", "INTERNAL", "DEADLINE_EXCEEDED"])
 def test_a_form_that_changes_the_answer_excuses_a_difference_but_no_error(policy, monkeypatch, status):
-    def send(request, service):
+    def send(request, call):
         del request.limit_ranges[:]
         request.user.username = "lossy"
-        return service.evaluate(request)
+        return call(request)
 
     monkeypatch.setattr("podlaw.conformance.servers.cross_checks.FORMS", [Form("lossy", send, may_change_answer=True)])
     code = code_pb2.Code.Value(status or "OK")

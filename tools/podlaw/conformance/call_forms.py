@@ -38,7 +38,7 @@ class Form(NamedTuple):
     """One way to send a request. ``name`` completes "a call ...", and ``send`` may change the request."""
 
     name: str
-    send: Callable[[pb.EvaluateRequest, Service], pb.EvaluateResponse]
+    send: Callable[[pb.EvaluateRequest, Call], pb.EvaluateResponse]
     fits: Callable[[pb.EvaluateRequest], bool] = lambda _: True
     may_change_answer: bool = False
     """Whether the form loses details of some requests, such as the difference between an empty map and none."""
@@ -73,50 +73,50 @@ def _list_objects(request: pb.EvaluateRequest) -> Iterator[pb.KubernetesObject]:
                 yield from value if field.is_repeated else [value]
 
 
-def _as_text(request: pb.EvaluateRequest, service: Service) -> pb.EvaluateResponse:
+def _as_text(request: pb.EvaluateRequest, call: Call) -> pb.EvaluateResponse:
     for sent in _list_objects(request):
         sent.text = sent.manifest.decode()
     if request.operation == pb.OPERATION_CREATE:  # callers leave out the default
         request.ClearField("operation")
-    return service.evaluate(request)
+    return call(request)
 
 
-def _as_yaml(request: pb.EvaluateRequest, service: Service) -> pb.EvaluateResponse:
+def _as_yaml(request: pb.EvaluateRequest, call: Call) -> pb.EvaluateResponse:
     """Write each top-level field on a line. The values stay JSON, which a YAML parser also reads."""
     for sent in _list_objects(request):
         fields = read(sent, "", "", []).items()
         sent.text = "".join(f"{json.dumps(key)}: {encode(value).decode()}\n" for key, value in fields) or "{}"
-    return service.evaluate(request)
+    return call(request)
 
 
-def _as_typed(request: pb.EvaluateRequest, service: Service) -> pb.EvaluateResponse:
+def _as_typed(request: pb.EvaluateRequest, call: Call) -> pb.EvaluateResponse:
     restore_typed_objects(request, [name for name, sent in sent_objects(request).items() if sent and sent[0].manifest])
     if request.pod.pod.spec.containers and not request.HasField("old_object"):  # an update may not add a field
         request.pod.pod.spec.containers[0].MergeFromString(UNKNOWN_FIELD)
-    return service.evaluate(request)
+    return call(request)
 
 
 def _has_plain_quantity(request: pb.EvaluateRequest) -> bool:
     return any(_PLAIN_QUANTITY.search(sent.manifest) for sent in _list_objects(request))
 
 
-def _with_numbers(request: pb.EvaluateRequest, service: Service) -> pb.EvaluateResponse:
+def _with_numbers(request: pb.EvaluateRequest, call: Call) -> pb.EvaluateResponse:
     """Write a quantity such as ``"2"`` as people do, without the quotes."""
     for sent in _list_objects(request):
         sent.manifest = _PLAIN_QUANTITY.sub(rb"\1\2", sent.manifest)
-    return service.evaluate(request)
+    return call(request)
 
 
-def _as_configz(request: pb.EvaluateRequest, service: Service) -> pb.EvaluateResponse:
+def _as_configz(request: pb.EvaluateRequest, call: Call) -> pb.EvaluateResponse:
     request.node.kubelet_config = f'{{"kubeletconfig": {request.node.kubelet_config}}}'
-    return service.evaluate(request)
+    return call(request)
 
 
 def _has_lists(request: pb.EvaluateRequest) -> bool:
     return bool(request.limit_ranges or request.resource_quotas or request.node.pods)
 
 
-def _in_lists(request: pb.EvaluateRequest, service: Service) -> pb.EvaluateResponse:
+def _in_lists(request: pb.EvaluateRequest, call: Call) -> pb.EvaluateResponse:
     """Send the objects of each kind in one list: several as kubectl prints them, and one as the API server does."""
     lists = {"LimitRange": request.limit_ranges, "ResourceQuota": request.resource_quotas, "Pod": request.node.pods}
     for kind, objects in lists.items():
@@ -124,7 +124,7 @@ def _in_lists(request: pb.EvaluateRequest, service: Service) -> pb.EvaluateRespo
             list_kind = "List" if len(items) > 1 else f"{kind}List"
             del objects[:]
             objects.add(manifest=encode({"apiVersion": "v1", "kind": list_kind, "items": items}))
-    return service.evaluate(request)
+    return call(request)
 
 
 def _has_one_version(request: pb.EvaluateRequest) -> bool:
@@ -132,17 +132,17 @@ def _has_one_version(request: pb.EvaluateRequest) -> bool:
     return bool(request.kubernetes) and not request.node.HasField("node")
 
 
-def _with_full_version(request: pb.EvaluateRequest, service: Service, *, field: str) -> pb.EvaluateResponse:
+def _with_full_version(request: pb.EvaluateRequest, call: Call, *, field: str) -> pb.EvaluateResponse:
     minor, request.kubernetes = request.kubernetes, ""
     setattr(request, field, f"v{minor}.1")
-    response = service.evaluate(request)
+    response = call(request)
     answered = response.verdict.kubernetes or response.kubernetes
     if answered not in ("", minor):  # a server may ignore `control_plane`
         raise UnsupportedRequest(f"the answer is for Kubernetes {answered} instead of {minor}")
     return response
 
 
-def _after_edit(request: pb.EvaluateRequest, service: Service) -> pb.EvaluateResponse:
+def _after_edit(request: pb.EvaluateRequest, call: Call) -> pb.EvaluateResponse:
     """Send each LimitRange without its items first, and then as it is after an edit, which keeps the ``uid``."""
     earlier = deepcopy(request)
     for before, after in zip(earlier.limit_ranges, request.limit_ranges, strict=True):
@@ -150,11 +150,11 @@ def _after_edit(request: pb.EvaluateRequest, service: Service) -> pb.EvaluateRes
         metadata = {**edited.get("metadata", {}), "uid": str(uuid5(NAMESPACE_OID, after.manifest.decode()))}
         before.manifest = encode({**edited, "metadata": {**metadata, "resourceVersion": "1"}, "spec": {"limits": []}})
         after.manifest = encode({**edited, "metadata": {**metadata, "resourceVersion": "2"}})
-    service.evaluate(earlier)
-    return service.evaluate(request)
+    call(earlier)
+    return call(request)
 
 
-PLAIN: Final = Form("", lambda request, service: service.evaluate(request))
+PLAIN: Final = Form("", lambda request, call: call(request))
 """The form of a case's first call, which has each object as a JSON manifest."""
 
 FORMS: Final = (

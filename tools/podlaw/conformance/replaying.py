@@ -3,7 +3,7 @@
 import hashlib
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, Final
+from typing import Any, Final
 
 from podlaw.cases.answering.facets import CaseError, CaseEvaluator
 from podlaw.cases.answering.own_facets import OUTCOME
@@ -13,14 +13,12 @@ from podlaw.conformance.case_files.field_selectors import DECISION_PARTS, decide
 from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.case_files.tags import MAY_BE_UNCHECKED, outline_of
 from podlaw.conformance.comparison import Difference, differences
+from podlaw.conformance.objections import Objection
 from podlaw.conformance.service_calls import Exchange, ServiceCalls
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
 from podlaw.engine.verdict import Outcome
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.workloads.answer import RefusedQuestion
-
-if TYPE_CHECKING:
-    from podlaw.conformance.objections import Objections
 
 _MAX_REMEMBERED: Final = 4096
 
@@ -156,18 +154,19 @@ def replay_on_server(
     case: Case,
     facets: list[str],
     server: Call,
-    cross_check: Callable[[CaseResult, Sequence[Exchange]], Objections],
+    cross_check: Callable[[CaseResult, Sequence[Exchange]], list[Objection]],
 ) -> CaseResult:
     """Like :func:`replay_on_service`, but also judge the other fields and calls that belong to the facets."""
     calls = ServiceCalls(server, case)
     try:
         result = _replay_calls(case, facets, calls)
         objections = cross_check(result, calls.exchanges)
-        result.contradictions, result.lacks = objections.contradictions, objections.lacks
     except (RefusedQuestion, UnsupportedRequest) as error:  # a check has asked the server again
         return compare_answers(case, facets, {}, str(error))
     except (AttributeError, LookupError, RecursionError, TypeError, ValueError) as error:  # a server can send anything
         return compare_answers(case, facets, {}, f"the response has malformed JSON in a field: {error}")
+    result.contradictions = {objection.text: objection.facet for objection in objections if not objection.is_optional}
+    result.lacks = {objection.text for objection in objections if objection.is_optional}
     return result
 
 

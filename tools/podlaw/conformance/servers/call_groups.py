@@ -5,11 +5,11 @@ server is wrong about one of the others. These come from the case's file, so the
 """
 
 import random
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from copy import deepcopy
-from functools import lru_cache, partial
+from functools import lru_cache
 from itertools import cycle, islice
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -20,7 +20,7 @@ from podlaw.cases.answering.facets import CaseError, CaseEvaluator
 from podlaw.cases.answering.messages import read_verdict
 from podlaw.conformance.call_forms import Service, is_refusal, with_facets
 from podlaw.conformance.case_files.format import Case, read_cases
-from podlaw.conformance.objections import CALL_ERRORS, Objections, attempt
+from podlaw.conformance.objections import CALL_ERRORS, Objection, attempt
 from podlaw.conformance.servers.plain_calls import admits
 from podlaw.conformance.servers.response_comparison import ComparedFields, compare_with_first
 from podlaw.conformance.servers.response_fields import Facets, Field, list_usual_facets
@@ -64,27 +64,21 @@ class _Member(NamedTuple):
         return with_facets(self.alone.request, self.facets or self.alone.request.facets)
 
 
-class CallGroups:
-    """Checks groups of calls on one server. The similar cases of each kind are sent alone only once."""
+def check_group(
+    server: Service, case: Case, facet: str, first: Exchange, fields: ComparedFields
+) -> Iterator[Objection]:
+    """Yield the objections against the group of a case, whose first call is ``first``."""
+    own = _Member(case.id, first)
+    others = _ask_similar(server, _Kind.of(case), facet) or [own]
+    members = [*islice(cycle(others), _GROUP_SIZE - 1), own]
+    group = _Group(server, tuple(members), facet, fields)
+    yield from attempt(group.send_concurrently, "among concurrent ones", facet)
 
-    def __init__(self, server: Service) -> None:
-        self._server = server
-        self._ask_similar = lru_cache(1)(partial(_ask_similar, server))
-
-    def check(self, case: Case, facet: str, first: Exchange, fields: ComparedFields) -> Objections:
-        """Return the objections against the group of a case, whose first call is ``first``."""
-        own = _Member(case.id, first)
-        others = self._ask_similar(_Kind.of(case), facet) or [own]
-        members = [*islice(cycle(others), _GROUP_SIZE - 1), own]
-        group = _Group(self._server, tuple(members), facet, fields)
-        objections = attempt(group.send_concurrently, "among concurrent ones", facet)
-
-        if not first.request.question:  # the server has answered these rightly alone, so only the batch is to blame
-            for number, facets in enumerate(list_usual_facets(first.request, fields)):
-                members.insert(number * _REPEAT_EVERY, own._replace(facets=facets))
-        group = _Group(self._server, members, facet, fields)
-        objections.add(attempt(group.send_as_batch, "of BatchEvaluate", facet, optional_feature="batches"))
-        return objections
+    if not first.request.question:  # the server has answered these rightly alone, so only the batch is to blame
+        for number, facets in enumerate(list_usual_facets(first.request, fields)):
+            members.insert(number * _REPEAT_EVERY, own._replace(facets=facets))
+    group = _Group(server, members, facet, fields)
+    yield from attempt(group.send_as_batch, "of BatchEvaluate", facet, optional_feature="batches")
 
 
 @lru_cache(1)
@@ -92,6 +86,7 @@ def _read_shipped(file: str) -> list[Case]:
     return read_cases([Path(file)])
 
 
+@lru_cache(1)  # the similar cases of each kind are sent alone only once
 def _ask_similar(server: Service, kind: _Kind, facet: str) -> list[_Member]:
     """Return some cases of a kind with their answers, without those that the server does not answer."""
     similar = [case for case in _read_shipped(kind.file) if _Kind.of(case) == kind]
@@ -111,19 +106,17 @@ class _Group(NamedTuple):
     facet: str
     fields: ComparedFields
 
-    def send_concurrently(self) -> Objections:
+    def send_concurrently(self) -> Iterator[Objection]:
         with ThreadPoolExecutor(len(self.members)) as pool:
             responses = [pool.submit(self.server.evaluate, member.build_request()) for member in self.members]
 
-        objections = Objections()
         for member, response in zip(self.members, responses, strict=True):
             error = response.exception()
             is_busy = isinstance(error, RefusedQuestion) and error.status.code == code_pb2.RESOURCE_EXHAUSTED
             if not is_busy:  # a server may limit its load
-                objections.add(self._compare(member, response.result(), "among concurrent calls"))
-        return objections
+                yield from self._compare(member, response.result(), "among concurrent calls")
 
-    def send_as_batch(self) -> Objections:
+    def send_as_batch(self) -> list[Objection]:
         valid_batch = self._build_batch()
         batch = deepcopy(valid_batch)
         batch.requests.insert(_INVALID_INDEX, _INVALID_REQUEST)
@@ -133,13 +126,13 @@ class _Group(NamedTuple):
             if not is_refusal(error):
                 raise
             self.server.evaluate_batch(valid_batch)  # a server without batches rejects this one, too
-            return Objections.of(self.facet, ["in a batch, one invalid request makes the whole batch fail"])
+            return [Objection("in a batch, one invalid request makes the whole batch fail", self.facet)]
 
         if len(results) != len(batch.requests):
-            return Objections.of(self.facet, [f"a batch of {len(batch.requests)} requests has {len(results)} results"])
+            return [Objection(f"a batch of {len(batch.requests)} requests has {len(results)} results", self.facet)]
         if all(result.error.code == code_pb2.UNIMPLEMENTED for result in results):
             raise UnsupportedRequest(results[0].error.message)
-        return self._compare_results(results)
+        return list(self._compare_results(results))
 
     def _build_batch(self) -> pb.BatchEvaluateRequest:
         """Set the LimitRanges of the last request for the batch, and remove them from each request that has them."""
@@ -152,19 +145,17 @@ class _Group(NamedTuple):
                     request.ClearField("limit_ranges")
         return batch
 
-    def _compare_results(self, results: list[pb.BatchResult]) -> Objections:
-        objections = Objections()
+    def _compare_results(self, results: list[pb.BatchResult]) -> Iterator[Objection]:
         if admits(results.pop(_INVALID_INDEX).response):
-            objections.add(Objections.of(self.facet, ["in a batch, a request with an unreadable Pod is admitted"]))
+            yield Objection("in a batch, a request with an unreadable Pod is admitted", self.facet)
         for member, result in zip(self.members, results, strict=True):
             if result.HasField("response"):
-                objections.add(self._compare(member, result.response, "in a batch"))
+                yield from self._compare(member, result.response, "in a batch")
             else:
                 sentence = f"in a batch, for {member.id}, a valid request gets an error: {result.error.message}"
-                objections.add(Objections.of(self.facet, [sentence]))
-        return objections
+                yield Objection(sentence, self.facet)
 
-    def _compare(self, member: _Member, response: pb.EvaluateResponse, how_called: str) -> Objections:
+    def _compare(self, member: _Member, response: pb.EvaluateResponse, how_called: str) -> Iterator[Objection]:
         request = member.build_request()
         if member.facets:
             how_called += f" with facets [{', '.join(member.facets)}]"

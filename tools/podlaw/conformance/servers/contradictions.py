@@ -10,6 +10,7 @@ from collections.abc import Callable, Collection, Iterator
 from typing import Final
 
 from podlaw.conformance.case_files.field_selectors import DECISION_PARTS, find_compared_facet
+from podlaw.conformance.objections import Objection
 from podlaw.conformance.servers import node_contradictions
 from podlaw.conformance.servers.response_fields import OBJECT_PARTS
 from podlaw.conformance.servers.returned_objects import (
@@ -33,14 +34,12 @@ _MEANINGS: Final = {
 
 def find_contradictions(
     exchanges: Collection[Exchange], facets: Collection[str], selectors: Collection[str]
-) -> dict[str, str]:
-    """Return a sentence for each contradiction in what is compared, with the facet that it concerns."""
-    contradictions: dict[str, str] = {}
+) -> Iterator[Objection]:
+    """Yield each contradiction in what is compared."""
     for check, parts in _CHECKS.items():
         if facet := find_compared_facet(parts, facets, selectors):
             for exchange in exchanges:
-                contradictions |= dict.fromkeys(check(exchange), facet)
-    return contradictions
+                yield from (Objection(sentence, facet) for sentence in check(exchange))
 
 
 def _check_decision(exchange: Exchange) -> Iterator[str]:

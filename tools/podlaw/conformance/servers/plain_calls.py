@@ -1,10 +1,11 @@
 """Calls about a plain Pod that no case records: the first call of a new caller, and calls that nobody can read."""
 
+from collections.abc import Iterator
 from contextlib import suppress
 from typing import Final
 
-from podlaw.conformance.call_forms import Service
-from podlaw.conformance.objections import CALL_ERRORS, Objections, attempt
+from podlaw.cases.answering.whole_call import Call
+from podlaw.conformance.objections import CALL_ERRORS, Objection, attempt
 from podlaw.messages.requests.facets import DECISION
 from podlaw.v1 import policy_pb2 as pb
 
@@ -30,20 +31,19 @@ def admits(response: pb.EvaluateResponse) -> bool:
     return response.outcome == pb.ADMISSION_ADMITTED or response.verdict.allowed
 
 
-def check_first_call(server: Service, facet: str) -> Objections:
+def check_first_call(server: Call, facet: str) -> list[Objection]:
     """Require an answer to the call that callers start with, whatever the cases are about."""
     request = pb.EvaluateRequest(pod={"text": _POD}, facets=[DECISION])
     how_called = f"for a plain Pod as YAML text with facets [{DECISION}] and no Kubernetes version"
 
-    def check() -> Objections:
-        if server.evaluate(request).outcome in (pb.ADMISSION_ADMITTED, pb.ADMISSION_REJECTED):
-            return Objections()
-        return Objections.of(facet, [f"{how_called}, outcome neither admits nor rejects it"])
+    def check() -> Iterator[Objection]:
+        if server(request).outcome not in (pb.ADMISSION_ADMITTED, pb.ADMISSION_REJECTED):
+            yield Objection(f"{how_called}, outcome neither admits nor rejects it", facet)
 
     return attempt(check, how_called, facet)
 
 
-def check_unreadable_input(server: Service, like: pb.EvaluateRequest, facet: str) -> Objections:
+def check_unreadable_input(server: Call, like: pb.EvaluateRequest, facet: str) -> Iterator[Objection]:
     """Require that unreadable input is not admitted. PVCs and LimitRanges are sent only if ``like`` has LimitRanges."""
     requests = {name: pb.EvaluateRequest(pod={"text": pod}) for name, pod in _UNREADABLE_PODS.items()}
     if like.limit_ranges:
@@ -51,10 +51,8 @@ def check_unreadable_input(server: Service, like: pb.EvaluateRequest, facet: str
         for name, text in _UNREADABLE_RANGES.items():
             requests[name] = pb.EvaluateRequest(pod={"text": _POD}, limit_ranges=[{"text": text}])
 
-    sentences = []
     for name, request in requests.items():
         request.MergeFrom(pb.EvaluateRequest(kubernetes=like.kubernetes, facets=[DECISION]))
         with suppress(*CALL_ERRORS):  # any error is right
-            if admits(server.evaluate(request)):
-                sentences.append(f"a call with {name} is admitted, but must get an error or a rejection")
-    return Objections.of(facet, sentences)
+            if admits(server(request)):
+                yield Objection(f"a call with {name} is admitted, but must get an error or a rejection", facet)

@@ -11,7 +11,7 @@ from typing import Any
 
 from podlaw.conformance.call_forms import UNKNOWN_FIELD
 from podlaw.conformance.comparison import Difference
-from podlaw.conformance.objections import Objections
+from podlaw.conformance.objections import Objection
 from podlaw.conformance.servers.response_fields import OBJECT, ExpectedFrom, Field
 from podlaw.conformance.servers.returned_objects import (
     PatchError,
@@ -33,20 +33,18 @@ ComparedFields = Mapping[Field, str]
 
 def compare_with_podlaw(
     first: Exchange, own: pb.EvaluateResponse, fields: ComparedFields, *, in_profile: bool
-) -> Objections:
+) -> Iterator[Objection]:
     """Judge a server's first response by podlaw's ``own`` response to the same request.
 
     A profile asks only for what Kubernetes does. So if the case is ``in_profile``, a difference from podlaw alone
     does not count, and one from the recording has failed the case already.
     """
-    objections = Objections()
     for field, facet in fields.items():
         if field.expected_from is ExpectedFrom.REQUEST:
-            objections.add(Objections.of(facet, _judge_object(field, first, own.verdict, in_profile=in_profile)))
+            sentences = _judge_object(field, first, own.verdict, in_profile=in_profile)
         else:
-            differing = field.differences(own, first.response, by_value=True)
-            objections.add(Objections.of(facet, map(field.expected_from.describe, differing)))
-    return objections
+            sentences = map(field.expected_from.describe, field.differences(own, first.response, by_value=True))
+        yield from (Objection(sentence, facet) for sentence in sentences)
 
 
 def _judge_object(field: Field, first: Exchange, own: pb.Verdict, *, in_profile: bool) -> Iterator[str]:
@@ -75,16 +73,19 @@ def _judge_object(field: Field, first: Exchange, own: pb.Verdict, *, in_profile:
             yield ExpectedFrom.PODLAW.describe(_place_in_response(found, field, name))
 
 
-def compare_with_first(first: Exchange, repeated: Exchange, fields: ComparedFields, how_called: str) -> Objections:
+def compare_with_first(
+    first: Exchange, repeated: Exchange, fields: ComparedFields, how_called: str
+) -> Iterator[Objection]:
     """Judge the response to a repeated call by the first one. ``how_called`` says how the call was repeated."""
-    objections = Objections()
     for field, facet in fields.items():
-        differing = _compare_field_with_first(field, first, repeated)
-        sentences = [f"{how_called}, {ExpectedFrom.SERVER.describe(found)}" for found in differing]
+        for found in _compare_field_with_first(field, first, repeated):
+            yield Objection(f"{how_called}, {ExpectedFrom.SERVER.describe(found)}", facet)
         if field.facet == OBJECT:
-            sentences += _check_object_form(first, repeated, how_called)
-        objections.add(Objections.of(facet, sentences))
-    return objections
+            # If the first object has the wrong form already, the repetition is not the cause.
+            if problem := _describe_wrong_form(first):
+                yield Objection(problem, facet)
+            elif problem := _describe_wrong_form(repeated):
+                yield Objection(f"{how_called}, {problem}", facet)
 
 
 def _compare_field_with_first(field: Field, first: Exchange, repeated: Exchange) -> Iterator[Difference]:
@@ -122,15 +123,6 @@ def _keep_typed_fields(value: Any, typed: pb.KubernetesObject, name: str) -> Any
     """Return what is left of an object in a message like ``typed``, which has only some of Kubernetes' fields."""
     _input, kind = OBJECTS[name]
     return read(encode_like(typed, value), path="", kind=kind, errors=[])
-
-
-def _check_object_form(first: Exchange, repeated: Exchange, how_called: str) -> list[str]:
-    """Check the form of both returned objects. If the first one is wrong already, the repetition is not the cause."""
-    if problem := _describe_wrong_form(first):
-        return [problem]
-    if problem := _describe_wrong_form(repeated):
-        return [f"{how_called}, {problem}"]
-    return []
 
 
 def _describe_wrong_form(exchange: Exchange) -> str | None:

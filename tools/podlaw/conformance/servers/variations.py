@@ -3,12 +3,13 @@
 For example, Kubernetes' code has no answer such as "unknown", and names no victims. So the expected answer is podlaw's.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any, Final, NamedTuple
 
-from podlaw.conformance.call_forms import Service, with_facets
+from podlaw.cases.answering.whole_call import Call
+from podlaw.conformance.call_forms import with_facets
 from podlaw.conformance.comparison import Difference
-from podlaw.conformance.objections import Objections, attempt
+from podlaw.conformance.objections import Objection, attempt
 from podlaw.conformance.servers.response_comparison import ComparedFields, compare_with_podlaw
 from podlaw.conformance.servers.response_fields import OBJECT, ExpectedFrom
 from podlaw.conformance.service_calls import Exchange
@@ -63,29 +64,29 @@ NODE_VARIATIONS: Final = (
 
 
 def check_varied_node(
-    first: Exchange, fields: ComparedFields, variation: Variation, server: Service, podlaw: Service
-) -> Objections:
+    first: Exchange, fields: ComparedFields, variation: Variation, server: Call, podlaw: Call
+) -> list[Objection]:
     """Compare a server with podlaw on a variation of a call with a node. No profile has such a call."""
     about_node = (field for field in fields if field.facet in (ON_NODE, NODE_REPORT))
     compared = {field: fields[field] for field in about_node if field.expected_from is ExpectedFrom.PODLAW}
     if not compared:
-        return Objections()
+        return []
     request = with_facets(first.request, [NODE_REPORT if NODE_REPORT in first.request.facets else ON_NODE])
     variation.apply(request.node)
     try:
-        own = podlaw.evaluate(request)
+        own = podlaw(request)
     except RequestError:  # the variation does not suit this case
-        return Objections()
+        return []
 
-    def check() -> Objections:
-        varied = first._replace(request=request, response=server.evaluate(request))
-        found = compare_with_podlaw(varied, own, compared, in_profile=False).contradictions
-        return Objections({f"{variation.name}, {sentence}": facet for sentence, facet in found.items()})
+    def check() -> Iterator[Objection]:
+        varied = first._replace(request=request, response=server(request))
+        for found in compare_with_podlaw(varied, own, compared, in_profile=False):
+            yield Objection(f"{variation.name}, {found.text}", found.facet)
 
     return attempt(check, variation.name, next(iter(compared.values())))
 
 
-def check_class_after_defaults(first: Exchange, fields: ComparedFields, server: Service) -> Objections:
+def check_class_after_defaults(first: Exchange, fields: ComparedFields, server: Call) -> list[Objection]:
     """Send the returned Pod without the LimitRanges that gave it defaults. If the server names its class, that stays.
 
     The cases about defaults and those about QoS classes have different Pods, so neither shows which step comes first.
@@ -94,17 +95,16 @@ def check_class_after_defaults(first: Exchange, fields: ComparedFields, server: 
     facet = next((facet for field, facet in fields.items() if field.facet == OBJECT), "")
     has_defaults = first.response.outcome == pb.ADMISSION_ADMITTED and verdict.conclusions.annotation
     if not (facet and has_defaults and verdict.conclusions.qos_class):
-        return Objections()
+        return []
     request = with_facets(first.request, [])
     request.pod.CopyFrom(verdict.pod)
     request.ClearField("limit_ranges")
     how_called = "for the returned Pod without the LimitRanges"
 
-    def check() -> Objections:
-        answered = server.evaluate(request).verdict.conclusions.qos_class
-        if answered in ("", verdict.conclusions.qos_class):
-            return Objections()
-        found = Difference("verdict.conclusions.qos_class", verdict.conclusions.qos_class, answered)
-        return Objections.of(facet, [f"{how_called}, {ExpectedFrom.SERVER.describe(found)}"])
+    def check() -> Iterator[Objection]:
+        answered = server(request).verdict.conclusions.qos_class
+        if answered not in ("", verdict.conclusions.qos_class):
+            found = Difference("verdict.conclusions.qos_class", verdict.conclusions.qos_class, answered)
+            yield Objection(f"{how_called}, {ExpectedFrom.SERVER.describe(found)}", facet)
 
     return attempt(check, how_called, facet)
