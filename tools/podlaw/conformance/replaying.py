@@ -85,7 +85,7 @@ Target = Callable[[Case, list[str]], CaseResult]
 
 
 class TargetError(Exception):
-    """A program or cluster that cannot be used any more; the text is for the user."""
+    """A program or server that cannot be used any more; the text is for the user."""
 
 
 def replay_against(

@@ -21,7 +21,7 @@ from podlaw.conformance.case_files.mask_repairs import without_masks
 from podlaw.conformance.clusters.ambiguity import NotComparableError, certain_fields
 from podlaw.conformance.clusters.api_responses import admitted_facets, is_about_other_fields, rejection
 from podlaw.conformance.clusters.scratch_namespace import ScratchNamespace, relocated
-from podlaw.conformance.replaying import CaseResult, TargetError, compare_answers
+from podlaw.conformance.replaying import CaseResult, compare_answers
 from podlaw.manifests.json_path import at, changed, text_at
 
 _CLAIMS: Final = Resource("", "v1", "persistentvolumeclaims")
@@ -44,20 +44,15 @@ class DryRuns:
         self._namespace = ScratchNamespace(cluster)
 
     def outcome(self, case: Case, facets: list[str]) -> CaseResult:
-        """Return the result of a case; raise :class:`TargetError` if the cluster cannot be used."""
+        """Return the result of a case; raise :class:`ClusterError` if the cluster cannot be used."""
         try:
             return self._replay(case, facets)
         except NotComparableError as error:
             return CaseResult(case, [], skipped=str(error))
-        except ClusterError as error:
-            raise TargetError(str(error)) from None
 
     def close(self) -> None:
-        """Delete the scratch namespace; raise :class:`TargetError` if it remains."""
-        try:
-            self._namespace.close()
-        except ClusterError as error:
-            raise TargetError(str(error)) from None
+        """Delete the scratch namespace; raise :class:`ClusterError` if it remains."""
+        self._namespace.close()
 
     def _replay(self, case: Case, facets: list[str]) -> CaseResult:
         if case.operation != "CREATE" or case.input.get("stored"):
