@@ -10,6 +10,7 @@ from typing import Any, Final
 from podlaw.cases.answering.facets import VALIDATIONS
 from podlaw.cases.answering.own_facets import OUTCOME
 from podlaw.conformance.case_files.amounts import Keys, is_amount_list
+from podlaw.manifests.json_path import is_below
 
 DECISION_PARTS: Final = ("admission.allowed", "onNode.admitted", OUTCOME, *VALIDATIONS)
 """The parts of a case that say whether its object is admitted."""
@@ -39,14 +40,14 @@ def decides_any(facet: str, recorded: Any, selectors: Collection[str]) -> bool:
 def _decides(facet: str, recorded: Any, selector: str) -> bool:
     if selector == facet or facet not in _RECORDED_IN_PART or selector in list_selectors(facet, recorded):
         return True
-    return any(is_amount_list(path) and _is_below(selector, path) for path, _ in _objects((facet,), recorded))
+    return any(
+        is_amount_list(path) and is_below(selector, [".".join(path)]) for path, _ in _objects((facet,), recorded)
+    )
 
 
 def overlaps_any(part: str, selectors: Collection[str]) -> bool:
     """Whether a selector names a part of a facet, something around it, or something within it."""
-    if facet_of(part) in selectors:
-        return True
-    return any(_is_below(f"{part}.", (selector,)) or _is_below(selector, (part,)) for selector in selectors)
+    return part in selectors or is_below(part, selectors) or any(is_below(selector, [part]) for selector in selectors)
 
 
 def find_compared_facet(parts: Iterable[str], facets: Collection[str], selectors: Collection[str]) -> str:
@@ -65,7 +66,7 @@ def overlay_selected(path: Keys, selectors: Collection[str], recorded: Any, answ
     """
     if ".".join(path) in selectors:
         return answered
-    if not any(_is_below(selector, path) for selector in selectors):
+    if not any(is_below(selector, [".".join(path)]) for selector in selectors):
         return recorded
 
     if isinstance(recorded, list) and isinstance(answered, list) and len(recorded) == len(answered):
@@ -88,10 +89,6 @@ def _overlay_object(path: Keys, selectors: Collection[str], recorded: dict[str, 
     if path == ("admission",) and answered.get("distinctErrors"):  # it says how to read the errors
         fields["distinctErrors"] = True
     return fields
-
-
-def _is_below(selector: str, path: Keys) -> bool:
-    return selector.startswith(f"{'.'.join(path)}.")
 
 
 def _objects(path: Keys, value: Any) -> Iterator[tuple[Keys, dict[str, Any]]]:

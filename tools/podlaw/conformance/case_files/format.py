@@ -251,10 +251,9 @@ def number_lines(stream: BinaryIO, on_line: Callable[[bytes], None] = lambda _: 
             raise OSError(f"has more than {MAX_LINES:,} lines or {MAX_FILE_BYTES >> 30} GiB: split it")
         on_line(line)
         is_too_long = len(line) > _MAX_LINE_BYTES
-        if not line.isspace():
-            text = line if line.startswith(b"{") else _KUBECTL_PREFIX.sub(b"", line, count=1)
-            if text.strip():
-                yield Line(text, number, is_too_long)
+        text = line if line.startswith(b"{") else _KUBECTL_PREFIX.sub(b"", line, count=1)
+        if text.strip():
+            yield Line(text, number, is_too_long)
         if is_too_long:
             return  # the start of the next line is unknown
 

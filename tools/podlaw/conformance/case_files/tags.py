@@ -7,7 +7,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Final
 
-from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.json_path import at, children, items_at, text_at
 
 MAY_BE_UNCHECKED: Final = "may-be-unchecked"
 """The tag of a case that passes both with its recorded answer and with the outcome "not checked"."""
@@ -100,14 +100,14 @@ def outline_of(expect: Mapping[str, Any]) -> dict[str, Any]:
 def _checked_paths(expect: Mapping[str, Any]) -> Iterator[str]:
     """Yield the facets that a case expects, and the fields of ``onNode``, named as in ``_CHECKS``."""
     yield from expect
-    yield from (f"onNode.{field}" for field in _fields(expect.get("onNode")))
-    for container in _fields(at(expect, ("onNode", "containers"))).values():
-        yield from (f"onNode.containers.{field}" for field in _fields(container))
+    yield from (f"onNode.{field}" for field, _ in children(expect.get("onNode")))
+    for _, container in children(at(expect, ("onNode", "containers"))):
+        yield from (f"onNode.containers.{field}" for field, _ in children(container))
 
 
 def _pod_tags(pod: Any) -> Iterator[str]:
-    spec = _fields(at(pod, ("spec",)))
-    yield from (tag for tag, field in _POD_FIELDS.items() if spec.get(field) is not None)
+    spec = at(pod, ("spec",))
+    yield from (tag for tag, field in _POD_FIELDS.items() if at(spec, (field,)) is not None)
     for container in items_at(spec, "initContainers"):
         yield "sidecars" if text_at(container, "restartPolicy") == "Always" else "init-containers"
     if _is_resizing(pod):
@@ -118,8 +118,8 @@ def _pod_tags(pod: Any) -> Iterator[str]:
 
 def _is_critical(pod: Any) -> bool:
     """Whether a Pod has a system priority, or is a static or mirror Pod."""
-    spec = _fields(at(pod, ("spec",)))
-    priority = spec.get("priority")
+    spec = at(pod, ("spec",))
+    priority = at(spec, ("priority",))
     return (
         (isinstance(priority, int) and priority > _MAX_USER_PRIORITY)
         or text_at(spec, "priorityClassName").startswith("system-")
@@ -129,7 +129,7 @@ def _is_critical(pod: Any) -> bool:
 
 def _is_resizing(pod: Any) -> bool:
     """Whether the status of a Pod shows a resize, or other amounts than its spec."""
-    status = _fields(at(pod, ("status",)))
+    status = at(pod, ("status",))
     if any(text_at(condition, "type").startswith("PodResize") for condition in items_at(status, "conditions")):
         return True
     for field, statuses in (("containers", "containerStatuses"), ("initContainers", "initContainerStatuses")):
@@ -146,9 +146,7 @@ def _is_resizing(pod: Any) -> bool:
 
 def _nested_amount_tags(value: Any) -> Iterator[str]:
     """Yield the tags of all amounts in a JSON value, at any depth."""
-    for item in items_at(value):
-        yield from _nested_amount_tags(item)
-    for key, inner in _fields(value).items():
+    for key, inner in children(value):
         if key in _AMOUNT_LISTS and isinstance(inner, dict):
             for resource, amount in inner.items():
                 yield from _amount_tags(resource, amount)
@@ -166,7 +164,3 @@ def _amount_tags(resource: str, amount: Any) -> Iterator[str]:
         yield "huge-pages"
     elif re.search(r"\..*/", resource) and not resource.startswith("count/") and ".storageclass." not in resource:
         yield "extended-resources"
-
-
-def _fields(value: Any) -> dict[str, Any]:
-    return value if isinstance(value, dict) else {}

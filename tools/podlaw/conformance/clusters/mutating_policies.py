@@ -11,7 +11,7 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.conformance.clusters.audit_events import Event
 from podlaw.engine.values.records import Record
-from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.json_path import at, children, items_at, text_at
 
 POLICY: Final = "MutatingAdmissionPolicy"
 
@@ -224,8 +224,6 @@ def _are_pod_resources_changed(requested_spec: Any, stored_spec: Any, has_policy
 def _amounts(container_or_spec: Any) -> set[_Amount]:
     amounts = set()
     for requirement in ("requests", "limits"):
-        quantities = at(container_or_spec, ("resources", requirement))
-        if isinstance(quantities, dict):
-            for resource, quantity in quantities.items():
-                amounts.add(_Amount(requirement, resource, str(quantity)))
+        for resource, quantity in children(at(container_or_spec, ("resources", requirement))):
+            amounts.add(_Amount(requirement, resource, str(quantity)))
     return amounts
