@@ -6,7 +6,7 @@ about LimitRanges, for example, then gets only the cases in which that rule had 
 
 import time
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -113,24 +113,21 @@ def ask_all(policy: Policy, cases: Iterable[Case]) -> None:
             _answers_as_recorded(evaluator, case, facet)
 
 
-class _TimedEvaluator:
-    """Evaluates one case with a time limit."""
-
-    def __init__(self, policy: Policy) -> None:
-        self.policy = policy
-
-    def __call__(self, request: Request) -> Verdict:
-        deadline = time.process_time() + MAX_SECONDS
-        return self.policy.evaluate(with_aliases(self.policy, request), lambda: time.process_time() > deadline)
-
-    def call(self, message: pb.EvaluateRequest) -> pb.EvaluateResponse:
-        deadline = time.process_time() + MAX_SECONDS
-        return local_call(self.policy, lambda: time.process_time() > deadline)(message)
-
-
 def _make_evaluator(case: Case, policy: Policy) -> CaseEvaluator:
-    timed = _TimedEvaluator(policy)
-    return CaseEvaluator(case.input, case.kubernetes, timed, timed.call)
+    """Return the evaluator of a case, with a time limit for each answer."""
+
+    def ask(request: Request) -> Verdict:
+        return policy.evaluate(with_aliases(policy, request), _start_timer())
+
+    def call(message: pb.EvaluateRequest) -> pb.EvaluateResponse:
+        return local_call(policy, _start_timer())(message)
+
+    return CaseEvaluator(case.input, case.kubernetes, ask, call)
+
+
+def _start_timer() -> Callable[[], bool]:
+    deadline = time.process_time() + MAX_SECONDS
+    return lambda: time.process_time() > deadline
 
 
 def _answers_as_recorded(evaluator: CaseEvaluator, case: Case, facet: str, *, by_value: bool = False) -> bool:

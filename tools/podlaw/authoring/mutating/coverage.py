@@ -96,11 +96,10 @@ def _check_comparisons(tree: PolicyTree, observer: Observer) -> Iterator[tuple[b
     generated = {part.written for expiry in expiries for part in expiry.walk()}
 
     for site in dict.fromkeys(map(site_of, comparisons)):
-        if not tree.is_own(site.file) or site.text in generated:
+        if not tree.is_own(site.place.file) or site.text in generated:
             continue
-        place = Place(site.file, site.line, site.column)
-        yield (site, True) in observer.outcomes, Uncovered(place, "comparison", f"`{site.text}` never held")
-        yield (site, False) in observer.outcomes, Uncovered(place, "comparison", f"`{site.text}` never failed")
+        yield (site, True) in observer.outcomes, Uncovered(site.place, "comparison", f"`{site.text}` never held")
+        yield (site, False) in observer.outcomes, Uncovered(site.place, "comparison", f"`{site.text}` never failed")
 
 
 def _is_written_comparison(term: Term) -> bool:

@@ -18,6 +18,7 @@ from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.expressions import ExpressionCode
 from podlaw.engine.codegen.functions import FunctionWriter
 from podlaw.engine.codegen.operators import format_comparison
+from podlaw.engine.errors import Place
 from podlaw.engine.syntax.expression_tree import expressions
 
 OBSERVER = "watch"
@@ -35,16 +36,13 @@ class RuleKey(NamedTuple):
 class Site(NamedTuple):
     """A comparison or test in a rule file: the place of its operator, and its text."""
 
-    file: str
-    line: int
-    column: int
+    place: Place
     text: str
 
 
 def site_of(term: Term) -> Site:
     """Return the place of a comparison or test."""
-    place = term.tree.named or term.tree.place
-    return Site(place.file, place.line, place.column, term.tree.written)
+    return Site(term.tree.named or term.tree.place, term.tree.written)
 
 
 class ObservingCode(ExpressionCode):

@@ -1,6 +1,6 @@
 """Variations of rules: copies with one change that a test should notice.
 
-A rule is a tree of frozen dataclasses and tuples. ``_vary`` walks down it, and the functions in ``VARIED`` change
+A rule is a tree of frozen dataclasses and tuples. ``_vary`` walks down it, and ``_vary_node`` changes
 single nodes, such as ``a < b`` to ``a <= b``. On the way back up, each parent is copied with the changed child in it,
 so that ``Variation.becomes`` grows from that node to the whole rule.
 
@@ -9,7 +9,7 @@ fields such as ``requests`` and ``limits``. Explanatory texts stay unchanged.
 """
 
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import is_dataclass, replace
 from itertools import pairwise
 from typing import Any, Final
@@ -121,8 +121,7 @@ def _vary(node: Any, neighbours: Neighbours) -> Iterator[Variation]:
             for variation in _vary(item, neighbours):
                 yield replace(variation, becomes=splice(node, index, variation.becomes))
     elif is_dataclass(node) and not isinstance(node, type):
-        for vary_node in VARIED.get(node.__class__, ()):  # `type()` would be wrong for a packed expression
-            yield from vary_node(node, neighbours)
+        yield from _vary_node(node, neighbours)
         yield from _vary_fields(node, neighbours)
 
 
@@ -137,22 +136,39 @@ def _vary_fields(node: Any, neighbours: Neighbours) -> Iterator[Variation]:
             yield replace(variation, becomes=new_node)
 
 
+def _vary_node(node: object, neighbours: Neighbours) -> Iterator[Variation]:
+    """Yield the changes of a node itself, as opposed to those of its children."""
+    match node:
+        case Tree(form="compare" | "test"):
+            yield _flip_comparison(node)
+        case Tree(form="field" | "call"):
+            yield from _swap_amount(node, neighbours)
+        case Tree(form="boolean"):
+            opposite = "false" if node.word == "true" else "true"
+            yield _rewrite("constant", node, opposite, word=opposite)
+        case Tree(form="number" | "quantity"):
+            yield from _count_up_and_down(node)
+        case Binding(backwards=True):
+            change = f"`{node.loop.name}` is taken first to last"
+            yield Variation("order", node.place, change, replace(node, backwards=False))
+        case Conclude(keep=keep) if keep in KEPT:
+            change = f"`keep: {keep}` becomes `{KEPT[keep]}`"
+            yield Variation("order", node.place, change, replace(node, keep=KEPT[keep]))
+
+
 def _rewrite(kind: str, tree: Tree, written: str, **changes: Any) -> Variation:
     """Return the variation that gives an expression a new text, and the fields that go with it."""
     becomes = replace(tree, written=written, **changes)
     return Variation(kind, tree.named or tree.place, f"`{tree.written}` becomes `{written}`", becomes)
 
 
-def _flip_comparison(tree: Tree, _: Neighbours) -> Iterator[Variation]:
+def _flip_comparison(tree: Tree) -> Variation:
     """Change the operator of a comparison or test; negate one that has no counterpart, such as ``in``."""
-    if tree.form not in ("compare", "test"):
-        return
     if tree.word in FLIPPED:
-        yield _flip_operator(tree)
-    elif tree.word in SWAPPED:
-        yield _swap_presence_test(tree)
-    else:
-        yield _negate(tree)
+        return _flip_operator(tree)
+    if tree.word in SWAPPED:
+        return _swap_presence_test(tree)
+    return _negate(tree)
 
 
 def _flip_operator(tree: Tree) -> Variation:
@@ -192,41 +208,14 @@ def _swap_amount(tree: Tree, neighbours: Neighbours) -> Iterator[Variation]:
     for other in neighbours.get((tree.place, tree.written), ()):
         if tree.form == "field":
             yield _rewrite("amount", tree, f"{tree.parts[0].written}.{other}", word=other)
-        elif tree.form == "call":
+        else:
             yield _rewrite("amount", tree, tree.written.replace(tree.word, other, 1), word=other)
 
 
-def _change_constant(tree: Tree, _: Neighbours) -> Iterator[Variation]:
-    """Negate a boolean, or count a number up and down: 2Gi becomes 3Gi and 1Gi."""
-    if tree.form == "boolean":
-        word = "false" if tree.word == "true" else "true"
-        yield _rewrite("constant", tree, word, word=word)
-    elif tree.form in ("number", "quantity"):
-        match = _AMOUNT.fullmatch(tree.word)
-        if match is None:
-            return
+def _count_up_and_down(tree: Tree) -> Iterator[Variation]:
+    """Turn 2Gi into 3Gi and 1Gi."""
+    if match := _AMOUNT.fullmatch(tree.word):
         sign, digits, suffix = match.groups()
         for step in (1, -1):
             word = f"{int(sign + digits) + step}{suffix}"
             yield _rewrite("constant", tree, word, word=word)
-
-
-def _reverse_loop(binding: Binding, _: Neighbours) -> Iterator[Variation]:
-    if binding.backwards:
-        change = f"`{binding.loop.name}` is taken first to last"
-        yield Variation("order", binding.place, change, replace(binding, backwards=False))
-
-
-def _flip_keep(effect: Conclude[Tree], _: Neighbours) -> Iterator[Variation]:
-    if effect.keep in KEPT:
-        other = KEPT[effect.keep]
-        yield Variation("order", effect.place, f"`keep: {effect.keep}` becomes `{other}`", replace(effect, keep=other))
-
-
-Vary = Callable[[Any, Neighbours], Iterator[Variation]]
-VARIED: Final[dict[type, tuple[Vary, ...]]] = {
-    Binding: (_reverse_loop,),
-    Tree: (_flip_comparison, _swap_amount, _change_constant),
-    Conclude: (_flip_keep,),
-}
-"""For each type of node, the functions that change the node itself, as opposed to its children."""
