@@ -7,10 +7,10 @@ author's spelling. The types of the facts say what is a quantity: a label with t
 from typing import Any
 
 from podlaw.authoring.testing.example_paths import found_at, resolve_path
+from podlaw.conformance.case_files.amounts import is_same_amount
 from podlaw.engine.syntax.facts import FactSchema, Input
 from podlaw.engine.syntax.types import QUANTITIES, QUANTITY, Type
 from podlaw.engine.values.own_names import resolved
-from podlaw.engine.values.quantity import try_parse
 from podlaw.engine.values.records import Record
 from podlaw.engine.verdict import Verdict
 
@@ -45,7 +45,7 @@ class ActualValues(Record, frozen=True):
             return [
                 self._respell(item, expected[index], root, [*steps, str(index)]) for index, item in enumerate(actual)
             ]
-        if _are_equal_quantities(actual, expected) and self._is_quantity(root.type, steps):
+        if is_same_amount(actual, expected) and self._is_quantity(root.type, steps):
             return str(expected)
         return actual
 
@@ -63,8 +63,3 @@ class ActualValues(Record, frozen=True):
             if steps[: len(path)] == path and self._is_quantity(field.type, steps[len(path) :]):
                 return True
         return False
-
-
-def _are_equal_quantities(first: Any, second: Any) -> bool:
-    quantity = try_parse(first)
-    return quantity is not None and quantity == try_parse(second)

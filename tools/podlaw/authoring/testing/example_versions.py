@@ -22,8 +22,8 @@ from podlaw.engine.values.own_names import resolved
 BOTH_KINDS_OF_VERSIONS = "`kubernetes` cannot be used together with `since` or `until`"
 
 
-def examples_of(tree: PolicyTree, minor: str) -> Iterator[tuple[Source, Example]]:
-    """Yield the examples that apply to a minor version, with their rules.
+def examples_of(tree: PolicyTree, minor: str = "") -> Iterator[tuple[Source, Example]]:
+    """Yield the examples with their rules: all, or only those that apply to a minor version.
 
     An example that names this version applies even if its rule does not. Those of an extended policy are left out: they
     show what its rules do alone.
@@ -32,7 +32,7 @@ def examples_of(tree: PolicyTree, minor: str) -> Iterator[tuple[Source, Example]
         if not tree.is_own(source.rule.place.file):
             continue
         for example in all_examples(tree, source.rule):
-            if _applies_to(source.rule, example, minor):
+            if not minor or _applies_to(source.rule, example, minor):
                 yield source, example
 
 

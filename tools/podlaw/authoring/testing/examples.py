@@ -11,16 +11,14 @@ A failure is an error, unless only a version of Kubernetes that is new to the fo
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 
-from podlaw.authoring.testing.example_files import all_examples
 from podlaw.authoring.testing.example_policies import ExamplePolicies
 from podlaw.authoring.testing.example_runner import run_example
-from podlaw.authoring.testing.example_versions import check_versions, list_tested_minors
+from podlaw.authoring.testing.example_versions import check_versions, examples_of, list_tested_minors
 from podlaw.authoring.testing.incremental_examples import FailedExample, find_failed_examples
-from podlaw.authoring.testing.new_versions import advise_closing, advise_range, describe_hole, find_last_passing
+from podlaw.authoring.testing.new_versions import explain_outdated, find_last_passing
 from podlaw.engine.compiler import SoundPolicy
 from podlaw.engine.errors import Problem
 from podlaw.engine.policy import Policy
-from podlaw.engine.syntax.rule_tree import Rule
 from podlaw.engine.syntax.yaml_nodes import Sequence as Items
 from podlaw.engine.syntax.yaml_nodes import plain_value
 from podlaw.engine.values.minors import in_order
@@ -36,9 +34,12 @@ def check_examples(policy: Policy, sound: SoundPolicy, warn: Warn | None = None)
     """
     tree = policy.rules.tree
     problems: list[Problem] = []
-    for rule_set in tree.own_rule_sets:
-        for rule in tree.own_rules(rule_set):
-            problems += _check_declared_examples(policy, rule)
+    for rule in tree.rules():
+        if tree.is_own(rule.place.file) and not rule.examples:
+            hint = "add `examples:` with `given:` and what it denies, fills or concludes"
+            problems.append(rule.place.problem(f"rule `{rule.name}` has no example", hint))
+    for source, example in examples_of(tree):
+        problems += check_versions(policy, source.rule, example)
 
     for failed in find_failed_examples(policy, sound):
         tested_minors = list_tested_minors(policy, failed.source.rule, failed.example)
@@ -54,15 +55,6 @@ def check_examples(policy: Policy, sound: SoundPolicy, warn: Warn | None = None)
     return sorted(problems)
 
 
-def _check_declared_examples(policy: Policy, rule: Rule) -> Iterator[Problem]:
-    """Yield a problem if a rule has no example, or one for an unknown minor version."""
-    if not rule.examples:
-        hint = "add `examples:` with `given:` and what it denies, fills or concludes"
-        yield rule.place.problem(f"rule `{rule.name}` has no example", hint)
-    for example in all_examples(policy.rules.tree, rule):
-        yield from check_versions(policy, rule, example)
-
-
 def _list_problems(policy: Policy, failed: FailedExample) -> Iterator[Problem]:
     """Yield the problems of an example. Each says on which minor versions it exists, unless these are all."""
     for problem, minors in failed.minors_by_problem.items():
@@ -74,12 +66,9 @@ def _list_problems(policy: Policy, failed: FailedExample) -> Iterator[Problem]:
 
 def _describe_outdated(policy: Policy, failed: FailedExample, last_passing: str) -> Problem:
     """Return the problem of an example that only new versions fail."""
-    if _stopped_rejecting(policy, failed):
-        message = describe_hole(failed.source.rule.name, last_passing, failed.first_minor)
-        hint = advise_closing(failed.first_minor)
-    else:
-        message = "; ".join(problem.message for problem in sorted(_list_problems(policy, failed)))
-        hint = advise_range(failed.first_minor, "example")
+    failure = "; ".join(problem.message for problem in sorted(_list_problems(policy, failed)))
+    leaking_rule = failed.source.rule.name if _stopped_rejecting(policy, failed) else ""
+    message, hint = explain_outdated(failure, "example", leaking_rule, last_passing, failed.first_minor)
     return failed.example.place.problem(message, hint)
 
 

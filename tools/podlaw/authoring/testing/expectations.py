@@ -77,9 +77,7 @@ def _check_refuses(_result: RuleResult, expected: list[str]) -> Mismatch | None:
     return Mismatch(f"should refuse {quote_all(expected)}, but answered")
 
 
-def _check_silent(result: RuleResult, expected: object) -> Mismatch | None:
-    if expected is not True:
-        return Mismatch("expects `silent: true` or no such line")
+def _check_silent(result: RuleResult, _expected: object) -> Mismatch | None:
     if not result.firings:
         return None
     effects = ", ".join(sorted(result.effects))

@@ -15,7 +15,6 @@ from pathlib import Path
 from typing import NamedTuple
 
 from podlaw.authoring.testing.empty_loops import explain_empty_loop
-from podlaw.authoring.testing.example_files import all_examples
 from podlaw.authoring.testing.example_policies import ExamplePolicies
 from podlaw.authoring.testing.example_runner import run_example
 from podlaw.authoring.testing.example_versions import examples_of, is_skipped
@@ -95,10 +94,7 @@ class _Runner:
         self._policies = ExamplePolicies(policy, self._tree.house_files)
         self._loop_hints: dict[Place, str] = {}
         self._example_digests = {
-            example.place: _digest_example(rule, example)
-            for rule in self._tree.rules()
-            if self._tree.is_own(rule.place.file)
-            for example in all_examples(self._tree, rule)
+            example.place: _digest_example(source.rule, example) for source, example in examples_of(self._tree)
         }
 
     def list_jobs(self, minor: str) -> Iterator[_Job]:

@@ -10,9 +10,10 @@ from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.minors import FIRST_ADDED_ABOVE
 from podlaw.engine.syntax.yaml_nodes import plain_value, read
 from podlaw.engine.values.minors import in_order, number
+from podlaw.manifests.json_path import leaves
 
 _VERSION_KEYS: Final = ("since", "until", "kubernetes")
-_DATA_KEYS: Final = ("given", "expect", "concludes", "tables", "example tables")
+_DATA_KEYS: Final = frozenset(("given", "expect", "concludes", "tables", "example tables"))
 """What is below these keys is data, such as a label that happens to be called `kubernetes`."""
 
 
@@ -41,30 +42,18 @@ def _was_written_for(policy: Policy, minor: str) -> bool:
 
 
 def _find_versions(value: Any) -> Iterator[str]:
-    if isinstance(value, list):
-        for item in value:
-            yield from _find_versions(item)
-    elif isinstance(value, dict):
-        for key, inner in value.items():
-            if key in _VERSION_KEYS:
-                yield str(inner)
-            elif key not in _DATA_KEYS:
-                yield from _find_versions(inner)
+    for path, leaf in leaves(value):
+        if path and path[-1] in _VERSION_KEYS and _DATA_KEYS.isdisjoint(path):
+            yield str(leaf)
 
 
-def advise_range(first_failing: str, noun: str) -> str:
-    """Say what to write in an outdated example or test."""
-    return (
-        f'if that is right for {first_failing}, write `until: "{first_failing}"` in this {noun}, '
-        f'and add one with `since: "{first_failing}"`'
-    )
+def explain_outdated(failure: str, noun: str, leaking_rule: str, passing: str, failing: str) -> tuple[str, str]:
+    """Return the message and the advice for an example or test that holds up to one version, and fails on the next.
 
-
-def describe_hole(rule: str, last_passing: str, first_failing: str) -> str:
-    """Say that a rule no longer keeps an object out."""
-    return f"rule `{rule}` has a hole: it rejects this object up to {last_passing}, but admits it on {first_failing}"
-
-
-def advise_closing(first_failing: str) -> str:
-    """Say how to close a hole."""
-    return f"correct the rule; `podlaw rules vocabulary {first_failing}` shows the words that change"
+    ``leaking_rule`` names the rule that no longer keeps the object out, if that is the cause.
+    """
+    if leaking_rule:
+        hole = f"rule `{leaking_rule}` has a hole: it rejects this object up to {passing}, but admits it on {failing}"
+        return hole, f"correct the rule; `podlaw rules vocabulary {failing}` shows the words that change"
+    step = f'write `until: "{failing}"` in this {noun}, and add one with `since: "{failing}"`'
+    return failure, f"if that is right for {failing}, {step}"

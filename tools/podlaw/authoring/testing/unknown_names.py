@@ -4,19 +4,18 @@ Kubernetes has many fields that no rule reads, and a test may give them. So a fi
 plainly a typo.
 """
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, Final
 
-from podlaw.authoring.testing.example_files import all_examples
 from podlaw.authoring.testing.example_inputs import given_inputs
 from podlaw.authoring.testing.example_paths import resolve_path
+from podlaw.authoring.testing.example_versions import examples_of
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import names_left
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.internal_words import shown
 from podlaw.engine.syntax.reader import nearest
-from podlaw.engine.syntax.rule_tree import Example
 from podlaw.engine.syntax.types import QUANTITIES, Type
 from podlaw.engine.syntax.yaml_nodes import plain_value
 from podlaw.engine.values.own_names import resolved, unqualified
@@ -32,7 +31,7 @@ _ListedFields = dict[str, Any] | list[str] | None
 """All fields that Kubernetes has in an object, if ``kinds.yaml`` lists them."""
 
 
-class _SchemaCursor:
+class SchemaCursor:
     """A position in an input, and what ``facts.yaml`` declares at it and below it.
 
     At ``pod.spec``, ``below`` has the path ``("containers",)`` among others, with the type of that field. One step
@@ -46,18 +45,20 @@ class _SchemaCursor:
 
     @property
     def is_resource_list(self) -> bool:
+        """Whether this is a map of quantities by resource."""
         return QUANTITIES in self.types
 
     @property
     def is_map(self) -> bool:
+        """Whether its keys are data, and not declared fields."""
         return self.is_resource_list or any(type_.entry for type_ in self.types)
 
-    def element(self) -> _SchemaCursor | None:
+    def element(self) -> SchemaCursor | None:
         """Step into a list; None if this is no list."""
         element_types = [type_.of for type_ in self.types if type_.of]
-        return _SchemaCursor(self._fact_schema, *element_types) if element_types else None
+        return SchemaCursor(self._fact_schema, *element_types) if element_types else None
 
-    def children(self) -> dict[str, _SchemaCursor]:
+    def children(self) -> dict[str, SchemaCursor]:
         """Step to each key that rules can read in this object."""
         below = list(self.below)
         for type_ in self.types:
@@ -65,40 +66,36 @@ class _SchemaCursor:
                 fields = self._fact_schema.kinds[type_.name].fields.values()
                 below += [(field.path, field.type) for field in fields if field.path and "names" not in field.reading]
 
-        children: dict[str, _SchemaCursor] = {}
+        children: dict[str, SchemaCursor] = {}
         for path, type_ in below:
             key, remaining = path[0], path[1:]
             if key not in children:
-                children[key] = _SchemaCursor(self._fact_schema)
+                children[key] = SchemaCursor(self._fact_schema)
             if remaining:
                 children[key].below.append((remaining, type_))
             else:
                 children[key].types.append(type_)
         return children
 
+    def is_read(self, path: Sequence[str]) -> bool:
+        """Whether a path from here leads to a declared field, towards one, or into one."""
+        if not path or any(not type_.kind and not type_.of for type_ in self.types):
+            return True
+        child = self.element() or self.children().get(path[0])
+        return child is not None and child.is_read(path[1:])
+
 
 def unknown_names_in_examples(tree: PolicyTree, kinds: Kinds) -> Iterator[Problem]:
     """Yield a problem for each unknown input or conclusion in the examples of a folder's own rules."""
-    for rule_set in tree.own_rule_sets:
-        for rule in tree.own_rules(rule_set):
-            for example in all_examples(tree, rule):
-                yield from _check_example(tree, kinds, example)
+    for _, example in examples_of(tree):
+        expected = {word: plain_value(node) for word, node in example.expected}
+        # An unknown conclusion with any other value makes the example fail when it runs.
+        expected["concludes"] = [name for name, value in expected.get("concludes", {}).items() if value is None]
+        inputs, _ = given_inputs(tree.fact_schema, example.given)
+        yield from map(example.place.problem, find_unknown_names(tree, kinds, inputs, example.question, expected))
 
 
-def _check_example(tree: PolicyTree, kinds: Kinds, example: Example) -> Iterator[Problem]:
-    expected = {word: plain_value(node) for word, node in example.expected}
-    inputs, _ = given_inputs(tree.fact_schema, example.given)
-    for message in unknown_inputs(tree.fact_schema, kinds, inputs, expected):
-        yield example.place.problem(message)
-
-    # An unknown conclusion with any other value makes the example fail when it runs.
-    absent = [name for name, value in expected.get("concludes", {}).items() if value is None]
-    for name in absent:
-        if message := unknown_conclusion(tree, example.question, name):
-            yield example.place.problem(message)
-
-
-def unknown_conclusion(tree: PolicyTree, question_name: str, name: str) -> str:
+def _unknown_conclusion(tree: PolicyTree, question_name: str, name: str) -> str:
     """Return why the answer to a question ("" for admission) can never have a conclusion; "" if it can."""
     fact_schema = tree.fact_schema
     declared = {**fact_schema.conclusions, **fact_schema.memories}
@@ -157,7 +154,7 @@ def unknown_path(fact_schema: FactSchema, path: str) -> str:
     if declared is None:
         return _describe_unknown_step(path, input_name, [*fact_schema.inputs, *fact_schema.shorthands])
 
-    cursor = _SchemaCursor(fact_schema, declared.type)
+    cursor = SchemaCursor(fact_schema, declared.type)
     for depth, step in enumerate(steps):
         if cursor.is_resource_list:
             resource = ".".join(steps[depth:])
@@ -183,18 +180,23 @@ def _describe_unknown_step(path: str, step: str, known: Collection[str]) -> str:
     return f"{message}: no rule reads `{step}` there"
 
 
-def unknown_inputs(
-    fact_schema: FactSchema, kinds: Kinds, inputs: Mapping[str, Any], expected: Mapping[str, Any]
+def find_unknown_names(
+    tree: PolicyTree, kinds: Kinds, inputs: Mapping[str, Any], question_name: str, expected: Mapping[str, Any]
 ) -> Iterator[str]:
-    """Yield a sentence for each misspelt or misplaced field in the inputs of a test."""
+    """Yield a sentence for each misspelt or misplaced field in the inputs of a test, and each unknown conclusion."""
+    fact_schema = tree.fact_schema
     expected_messages = [*expected.get("warns", ()), *expected.get("denies", ())]
     search = _TypoSearch(fact_schema, kinds)
     for name, value in inputs.items():
         type_ = fact_schema.inputs[resolved(name, fact_schema.inputs)].type
-        for path, hint in search.within(value, _SchemaCursor(fact_schema, type_), (name,), None):
+        for path, hint in search.within(value, SchemaCursor(fact_schema, type_), (name,), None):
             is_intended = any(f'"{path[-1]}"' in message for message in expected_messages)
             if not is_intended:
                 yield f"no rule reads `{'.'.join(path)}`: {hint}"
+
+    for name in expected.get("concludes", ()):
+        if message := _unknown_conclusion(tree, question_name, name):
+            yield message
 
 
 class _TypoSearch:
@@ -205,11 +207,11 @@ class _TypoSearch:
         self._kinds = kinds
 
     def within(
-        self, value: Any, cursor: _SchemaCursor, path: tuple[str, ...], all_fields: _ListedFields
+        self, value: Any, cursor: SchemaCursor, path: tuple[str, ...], all_fields: _ListedFields
     ) -> Iterator[tuple[tuple[str, ...], str]]:
         """Yield the path of each typo, and a hint."""
         if isinstance(value, list):
-            element = cursor.element() or _SchemaCursor(self._fact_schema)
+            element = cursor.element() or SchemaCursor(self._fact_schema)
             for index, item in enumerate(value):
                 yield from self.within(item, element, (*path, str(index)), all_fields)
         if not isinstance(value, dict) or cursor.is_map:
@@ -224,14 +226,14 @@ class _TypoSearch:
             elif hint := self._suggest(key, value, children, all_fields):
                 yield (*path, key), hint
 
-    def _list_all_fields(self, cursor: _SchemaCursor) -> Any:
+    def _list_all_fields(self, cursor: SchemaCursor) -> Any:
         for type_ in cursor.types:
             if type_.name in self._kinds.built_in:
                 return self._kinds.built_in[type_.name].entry.get("fields")
         return None
 
     def _suggest(
-        self, key: str, parent: Mapping[str, Any], children: dict[str, _SchemaCursor], all_fields: _ListedFields
+        self, key: str, parent: Mapping[str, Any], children: dict[str, SchemaCursor], all_fields: _ListedFields
     ) -> str:
         """Return how to correct an undeclared key, "" if it may well be a field of Kubernetes."""
         if isinstance(all_fields, dict | list) and key in all_fields:
@@ -247,7 +249,7 @@ class _TypoSearch:
         meant = closest(key, all_fields, _SIMILARITY)
         return f"did you mean `{meant}`?" if meant else f"known are {', '.join(all_fields)}"
 
-    def _find_missing_parents(self, key: str, children: dict[str, _SchemaCursor]) -> list[str]:
+    def _find_missing_parents(self, key: str, children: dict[str, SchemaCursor]) -> list[str]:
         """Return the fields under which a key belongs, such as `limits` for `cpu`, or `metadata` for `labels`."""
         if key in self._fact_schema.unit_of:
             return [name for name, cursor in children.items() if cursor.is_resource_list]
