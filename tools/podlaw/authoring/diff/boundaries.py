@@ -11,10 +11,10 @@ from datetime import date, timedelta
 from itertools import combinations, product
 from typing import Any, Final, NamedTuple
 
-from podlaw.authoring.diff.request_values import Steps, changed, leaves_of, parse_amounts, quantity
+from podlaw.authoring.diff.request_values import Steps, changed, leaves_of, parse_amounts
 from podlaw.authoring.diff.search_space import TIME, Condition, SearchSpace
 from podlaw.engine.syntax.types import BOOL, INT64, QUANTITY, TEXT, Type, entry_of, innermost
-from podlaw.engine.values.quantity import Quantity, parse
+from podlaw.engine.values.quantity import Quantity, parse, try_parse
 from podlaw.engine.verdict import Request
 
 _INCREMENTS: Final = ((parse("1Gi"), parse("1Mi")), (parse("1Mi"), parse("1Ki")), (parse("1k"), parse("1")))
@@ -42,7 +42,7 @@ def list_slots(space: SearchSpace, request: Request) -> list[Slot]:
     request_amounts = parse_amounts(leaves.values())
     leaf_values: dict[Steps, Sequence[Any]] = {}
     for steps, value in leaves.items():
-        if quantity(value) is not None:
+        if try_parse(value) is not None:
             # A rule may compare two amounts of the request, so each is a boundary for the others.
             leaf_values[steps] = [*_add_neighbours(space.amounts | request_amounts, like=value), None]
         elif steps not in read_values:
@@ -52,7 +52,7 @@ def list_slots(space: SearchSpace, request: Request) -> list[Slot]:
 
 def put_at_bounds(space: SearchSpace, request: Request) -> Iterator[Request]:
     """Yield the request with each of its amounts at an old or new bound, or next to it."""
-    amounts = [(steps, value) for steps, value in leaves_of(request.inputs) if quantity(value) is not None]
+    amounts = [(steps, value) for steps, value in leaves_of(request.inputs) if try_parse(value) is not None]
     for bound, (steps, amount) in product(space.bounds, amounts):
         target = (*steps[:-1], bound.key) if bound.key else steps
         for value in _add_neighbours(parse_amounts([bound.text]), like=amount):
@@ -87,7 +87,7 @@ def _find_edit(condition: Condition, slots: list[Slot], request: Request) -> dic
     """Return the values that meet a condition, by path. It names only a last step, which several paths can have."""
     candidates = {slot.steps: _choose_value(condition, slot) for slot in slots if slot.steps[-1] == condition.step}
     values = {steps: value for steps, value in candidates.items() if value is not None}
-    if quantity(condition.value) is None:  # a label can be that of the Pod or of its Namespace
+    if try_parse(condition.value) is None:  # a label can be that of the Pod or of its Namespace
         further = {steps for steps in values if "0" not in steps}
     else:  # a limit has to follow its request
         further = values.keys() & dict(leaves_of(request.inputs)).keys()
@@ -99,9 +99,9 @@ def _choose_value(condition: Condition, slot: Slot) -> Any:
     sample = slot.values[0]
     if isinstance(sample, bool):
         return condition.value == "true"
-    if quantity(sample) is None:
+    if try_parse(sample) is None:
         return condition.value if condition.value in slot.values else None
-    if quantity(condition.value) is None:
+    if try_parse(condition.value) is None:
         return None
     equal, above, *below = _add_neighbours(parse_amounts([condition.value]), like=sample)
     return {">": above, "<": below[0] if below else None}.get(condition.operator, equal)

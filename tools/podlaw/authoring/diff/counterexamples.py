@@ -16,12 +16,12 @@ from podlaw.analysis.policy_differences import Difference, PolicyResult, answer,
 from podlaw.authoring.diff.boundaries import list_slots, meet_conditions, put_at_bounds, put_into_branches
 from podlaw.authoring.diff.realistic import realistic
 from podlaw.authoring.diff.reducing import reduced
-from podlaw.authoring.diff.request_values import changed, leaves_of, quantity
+from podlaw.authoring.diff.request_values import changed, leaves_of
 from podlaw.authoring.diff.rule_changes import RuleChange
 from podlaw.authoring.diff.search_space import build_search_space
 from podlaw.authoring.diff.seeds import copy_between_resources, lengthen_lists, list_seeds, transplant_elements
 from podlaw.engine.policy import Policy
-from podlaw.engine.values.quantity import parse
+from podlaw.engine.values.quantity import parse, try_parse
 from podlaw.engine.values.records import Record
 from podlaw.engine.verdict import Outcome, Request
 
@@ -213,7 +213,7 @@ class _Search:
         """Move each amount to where the old findings change. That finds a computed bound, such as 16Gi per GPU."""
         findings = self._ask_both(seed)[0].findings
         for (steps, value), factor in product(leaves_of(seed.inputs), (0, 64)):
-            if (amount := quantity(value)) is None:
+            if (amount := try_parse(value)) is None:
                 continue
             unit = ""
             if steps[-1] == "cpu":

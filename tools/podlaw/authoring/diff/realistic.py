@@ -6,8 +6,8 @@ A counter-example may request 1 byte of memory with a limit of 2. If 100Mi and 2
 from collections.abc import Callable, Iterator, Mapping
 from typing import Final
 
-from podlaw.authoring.diff.request_values import Steps, changed, leaves_of, quantity
-from podlaw.engine.values.quantity import Quantity, parse
+from podlaw.authoring.diff.request_values import Steps, changed, leaves_of
+from podlaw.engine.values.quantity import Quantity, parse, try_parse
 from podlaw.engine.verdict import Request
 
 _USUAL: Final = {"bytes": ("16Mi", "256Mi", "1Gi", "8Gi", "1Ti"), "cpus": ("10m", "100m", "1", "4", "256")}
@@ -30,7 +30,7 @@ def realistic(request: Request, unit_of: Mapping[str, str], holds: Callable[[Req
 
 
 def _find_amounts(request: Request, resources: set[str]) -> dict[Steps, Quantity]:
-    amounts = {steps: quantity(value) for steps, value in leaves_of(request.inputs) if steps[-1] in resources}
+    amounts = {steps: try_parse(value) for steps, value in leaves_of(request.inputs) if steps[-1] in resources}
     return {steps: amount for steps, amount in amounts.items() if amount is not None}
 
 

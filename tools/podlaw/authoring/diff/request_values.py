@@ -3,7 +3,6 @@
 import copy
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from decimal import Decimal
 from typing import Any
 
 from podlaw.authoring.testing.example_inputs import put
@@ -39,13 +38,6 @@ def leaves_of(value: Any) -> Iterator[tuple[Steps, Any]]:
         yield tuple(map(str, path)), leaf
 
 
-def quantity(value: Any) -> Quantity | None:
-    """Return the amount that a value stands for, None for any other value."""
-    if isinstance(value, bool) or not isinstance(value, str | int | Decimal):
-        return None
-    return try_parse(value)
-
-
 def parse_amounts(values: Iterable[Any]) -> set[Quantity]:
     """Return the amounts among some values."""
-    return {amount for amount in map(quantity, values) if amount is not None}
+    return {amount for amount in map(try_parse, values) if amount is not None}

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
-from podlaw.authoring.diff.request_values import parse_amounts, quantity
+from podlaw.authoring.diff.request_values import parse_amounts
 from podlaw.authoring.diff.rule_changes import RuleChange
 from podlaw.authoring.testing.example_files import all_examples
 from podlaw.engine.checker.dependencies import DefinitionIndex, words_in
@@ -23,7 +23,7 @@ from podlaw.engine.syntax.rule_tree import Definition, Rule, Source, definitions
 from podlaw.engine.syntax.tables import Table
 from podlaw.engine.syntax.yaml_nodes import plain_value
 from podlaw.engine.values.own_names import field_as_written
-from podlaw.engine.values.quantity import Quantity
+from podlaw.engine.values.quantity import Quantity, try_parse
 from podlaw.engine.values.records import Record
 
 _IGNORED_FIELDS: Final = ("examples", "explain", "message")
@@ -225,7 +225,7 @@ def _list_bounds(version: _RuleVersion) -> Iterator[Bound]:
     yield from (Bound(node.word) for node in nodes if node.form in ("number", "quantity"))
     for row, value in _list_rows(version.tables):
         entries = value if isinstance(value, dict) else {"": value}
-        yield from (Bound(str(entry), row, key) for key, entry in entries.items() if quantity(str(entry)) is not None)
+        yield from (Bound(str(entry), row, key) for key, entry in entries.items() if try_parse(entry) is not None)
 
 
 def _list_rows(tables: list[Table]) -> Iterator[tuple[tuple[str, ...], object]]:

@@ -56,19 +56,11 @@ def count_outer_commas(tokens: list[str]) -> int:
 
 def take_first_value(tokens: list[str]) -> list[str]:
     """Return the tokens up to the end of the value with which they begin."""
-    depth = 0
     for index, token in enumerate(tokens):
-        if token in ("(", "["):
-            depth += 1
-        elif token in (")", "]"):
-            depth -= 1
-        if depth > 0:
-            continue
-
         value = tokens[:index]
         is_keyword = token in _VALUE_TERMINATORS and not ends_with(value, ".")  # after a dot, it is a field
         is_separator = token == _COMMA and tokens[0] != "keys"  # `keys of a, b` is one value
-        if depth < 0 or is_keyword or is_separator:
+        if (is_keyword or is_separator or token in (")", "]")) and not find_open_brackets(value):
             return value
     return tokens
 

@@ -13,7 +13,7 @@ from typing import Final
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.dependencies import walk_with_definitions
 from podlaw.engine.checker.expressions import Checker
-from podlaw.engine.checker.named_values import write_out
+from podlaw.engine.checker.named_values import expand
 from podlaw.engine.checker.reachability import named
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.syntax.api_fields import read_api_file
@@ -60,10 +60,8 @@ class _OtherVolume(Record, frozen=True):
         if condition is None or not self._reads_lacking_field(condition):
             return None
         match named(condition):
-            case Term(operation="apply", data=name, parts=values, tree=tree):  # such as `volume.isInMemory`
-                definition = self.checker.definition(name, tree)
-                arguments = dict(zip(definition.slots, values, strict=True))
-                return self._predict(write_out(definition.body, arguments=arguments))
+            case Term(operation="apply"):  # such as `volume.isInMemory`
+                return self._predict(expand(condition, self.checker, looks_into=lambda _file: True))
             case Term(operation="not", parts=(operand,)):
                 result = self._predict(operand)
                 return None if result is None else not result

@@ -18,6 +18,7 @@ from podlaw.authoring.hints.path_reads import path_read_hints
 from podlaw.authoring.values.flow import Flow, FlowValue, Uses, WrittenAmount, WrittenText
 from podlaw.authoring.values.sets import ValueSets
 from podlaw.engine.checker.checked_rules import CheckedRule
+from podlaw.engine.checker.dependencies import DefinitionIndex
 from podlaw.engine.checker.units import is_sensible
 from podlaw.engine.compiler import Lowered, lower_needed, lower_policy
 from podlaw.engine.copies.comparison import list_copies
@@ -73,13 +74,13 @@ def hints_in(lowered: Lowered) -> Iterator[Problem]:
     all_uses = [Flow(lowered.checker, sets).follow_rule(rule) for rule in rules]
     all_uses += [Flow(lowered.checker, sets).follow_definition(name) for name in tree.replacements]
 
+    definitions = [source for source in lowered.checker.sources.values() if tree.is_added(source.place.file)]
     hints = list(path_read_hints(lowered, rules))
     for rule in rules:
         hints += _check_double_braces(rule)
-        hints += ephemeral_container_hints(rule, lowered)
+        hints += ephemeral_container_hints(rule, tree, DefinitionIndex(definitions))
         if tree.adds_to_kubernetes(rule.rule_set, rule.rule):  # Kubernetes' own default can be below the request
             hints += default_limit_hints(rule, lowered.checker)
-    definitions = [source for source in lowered.checker.sources.values() if tree.is_added(source.place.file)]
     written = (*((rule.rule, rule.rule_set.explain) for rule in rules), *definitions)
     hints += fallback_hints(expressions(written, Tree))
     nodes = list_nodes(written)

@@ -21,7 +21,6 @@ class ValueSets:
         self._operations = tree.policy.operations
         self.resources = ValueSet("a resource", (*self._schema.unit_of, "*/*"))
         self.owner_kinds = ValueSet("a known kind of workload", extend_shipped_kinds(tree.kinds).list_owner_kinds())
-        self._sets_by_word: dict[str, ValueSet | None] = {"kindOfOwner": self.owner_kinds}
 
     def all(self) -> list[ValueSet]:
         """Return the declared sets, then the resources."""
@@ -42,25 +41,22 @@ class ValueSets:
 
     def of(self, word: str, words: tuple[str, ...] = ()) -> ValueSet | None:
         """Return the set of a fact, a definition or a ``Kind.field``; ``words`` are those of its declaration."""
-        if word not in self._sets_by_word:
-            self._sets_by_word[word] = self._find_set(word, words)
-        return self._sets_by_word[word]
-
-    def _find_set(self, word: str, members: tuple[str, ...]) -> ValueSet | None:
+        if word == "kindOfOwner":
+            return self.owner_kinds
         for declared in self._schema.sets:
-            if any(_matches(word, pattern) for pattern in declared.of):
+            if any(fnmatchcase(word, pattern) for pattern in declared.of):
                 return declared
 
         if word == "operation":  # policy.yaml lists these
-            members = self._operations
-        if not members:
+            words = self._operations
+        if not words:
             return None
         name = unqualified(word.rpartition(".")[2])
-        return ValueSet(f"a value of `{name}`", members)
+        return ValueSet(f"a value of `{name}`", words)
 
     def has(self, values: ValueSet, text: str) -> bool:
         """Whether a set contains a text. The empty text means "no value", and belongs to every set."""
-        if not text or text in values.members or any(_matches(text, member) for member in values.members):
+        if not text or text in values.members or any(fnmatchcase(text, member) for member in values.members):
             return True
         if values is not self.resources:
             return False
@@ -69,11 +65,4 @@ class ValueSets:
 
     def unit(self, resource: str) -> str:
         """Return the unit of a resource, "" if it is not known."""
-        return next((unit for name, unit in self._schema.unit_of.items() if _matches(resource, name)), "")
-
-
-def _matches(text: str, pattern: str) -> bool:
-    is_plain_name = "*" not in pattern and "?" not in pattern and "[" not in pattern
-    if is_plain_name:  # most are, and `fnmatchcase` would compile a regular expression for each
-        return text == pattern
-    return fnmatchcase(text, pattern)
+        return next((unit for name, unit in self._schema.unit_of.items() if fnmatchcase(resource, name)), "")
