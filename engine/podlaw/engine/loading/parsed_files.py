@@ -12,7 +12,7 @@ from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.rule_files import RuleFile
 from podlaw.engine.syntax.rule_parser import read_rule_set
 from podlaw.engine.syntax.rule_tree import RuleSet
-from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Text, as_mapping, plain_value, read
+from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Text, as_mapping, plain_value, read_file
 from podlaw.engine.values.records import Record
 
 SCHEMAS = {"policy.yaml": "policy", "facts.yaml": "facts"}
@@ -52,10 +52,8 @@ def parse_file(file: RuleFile) -> ParsedFile:
     """
     if file.examples_of:  # parsed only when the examples run
         return ParsedFile()
-    if not isinstance(file.data, bytes):
-        raise PolicyError([file.data])
 
-    node, yaml_problems = read(file.data, file.name)
+    node, yaml_problems = read_file(file)
     parsed = ParsedFile() if node is None else _parse_node(node, file.path)
     if yaml_problems:
         raise PolicyError([*yaml_problems, *parsed.problems])

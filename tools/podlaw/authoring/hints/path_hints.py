@@ -14,7 +14,7 @@ from podlaw.engine.syntax.api_fields import fields_of
 from podlaw.engine.syntax.api_types import are_complete, find_api_types, follow, list_steps, suggest_step
 from podlaw.engine.syntax.rule_files import RuleFile
 from podlaw.engine.syntax.types import Type, entry_of
-from podlaw.engine.syntax.yaml_nodes import Node, Text, as_items, as_mapping, read
+from podlaw.engine.syntax.yaml_nodes import Node, Text, as_items, as_mapping, read_file
 from podlaw.engine.values.own_names import unqualified
 from podlaw.engine.values.wording import is_one_typo_apart
 from podlaw.messages.requests.typed import UNKNOWN
@@ -89,7 +89,7 @@ def _check_end(type_: Type, path: tuple[str, ...], position: int) -> _WrongStep 
 
 
 def _find_path_node(file: RuleFile, kind: str, field: str) -> Node | None:
-    node: Node | None = read(file.data, file.name)[0] if isinstance(file.data, bytes) else None
+    node, _ = read_file(file)
     for key in ("kinds", kind, "fields", field, "path"):
         node = as_mapping(node).get(key)
     return node

@@ -17,7 +17,7 @@ from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.rule_files import MAX_FILES, RuleFile
 from podlaw.engine.syntax.rule_parser import read_example
 from podlaw.engine.syntax.rule_tree import Example, Rule
-from podlaw.engine.syntax.yaml_nodes import Text, as_items, as_mapping, read
+from podlaw.engine.syntax.yaml_nodes import Text, as_items, as_mapping, read_file
 
 
 class _Contents(NamedTuple):
@@ -62,9 +62,7 @@ def _check_file(file: RuleFile, rules: list[Rule]) -> Iterator[Problem]:
 
 @lru_cache(MAX_FILES)
 def _parse(file: RuleFile) -> _Contents:
-    if not isinstance(file.data, bytes):
-        return _Contents([], [file.data])  # it says why the file could not be read
-    node, problems = read(file.data, file.name)
+    node, problems = read_file(file)
     if node is None or problems:
         return _Contents([], problems)
     if problems := schema_errors.problems(node, "examples"):

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.minors import FIRST_ADDED_ABOVE
-from podlaw.engine.syntax.yaml_nodes import plain_value, read
+from podlaw.engine.syntax.yaml_nodes import plain_value, read_file
 from podlaw.engine.values.minors import in_order, number
 from podlaw.manifests.json_path import leaves
 
@@ -34,10 +34,9 @@ def _was_written_for(policy: Policy, minor: str) -> bool:
         return False
     named: set[str] = set()
     for file in folder.files:
-        if isinstance(file.data, bytes):
-            node, _ = read(file.data, file.name)
-            if node is not None:
-                named.update(_find_versions(plain_value(node)))
+        node, _ = read_file(file)
+        if node is not None:
+            named.update(_find_versions(plain_value(node)))
     return any(number(version) >= number(minor) for version in named.intersection(policy.minors))
 
 
