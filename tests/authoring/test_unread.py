@@ -2,7 +2,7 @@
 
 import pytest
 
-from podlaw.authoring.testing import unread
+from podlaw.authoring.testing.example_runner import unread_field_hint
 from podlaw.engine.syntax.yaml_nodes import Mapping, read
 
 
@@ -20,7 +20,7 @@ from podlaw.engine.syntax.yaml_nodes import Mapping, read
 def test_what_no_rule_reads(policy, given, path):
     node, _ = read(given.encode(), "rules.yaml")
     assert isinstance(node, Mapping)
-    hint = unread.hint(policy.outline.fact_schema, node)
+    hint = unread_field_hint(policy.outline.fact_schema, node)
     if path:
         assert hint.startswith(f"no rule reads `{path}`: ")
     else:

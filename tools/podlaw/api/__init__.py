@@ -1,9 +1,8 @@
 """podlaw as a library: ``Evaluate`` in your own process. See docs/library.md, and start at :mod:`.evaluation`."""
 
 from podlaw.api.evaluation import Outcome, evaluate, load_rules, outcome_of
-from podlaw.api.inputs import Manifest
+from podlaw.api.inputs import Manifest, node_state
 from podlaw.api.manifests import evaluate_manifests
-from podlaw.api.nodes import node_state
 from podlaw.engine import EvaluationFault, Policy, PolicyError, RequestError
 from podlaw.v1.policy_pb2 import (
     ADMISSION_ADMITTED,

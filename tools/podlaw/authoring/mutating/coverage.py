@@ -4,8 +4,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import astuple
 
-from podlaw.authoring.mutating.observer import Observer
-from podlaw.authoring.mutating.probes import RuleKey, site_of
+from podlaw.authoring.mutating.observer import Observer, RuleKey, site_of
 from podlaw.authoring.testing.measured_rules import find_measured_rules
 from podlaw.engine.checker.checked_rules import CheckedRule, used_lets
 from podlaw.engine.checker.dependencies import words_in

@@ -3,10 +3,10 @@
 from collections.abc import Container, Iterator
 from dataclasses import replace
 
-from podlaw.authoring.testing import unread
 from podlaw.authoring.testing.example_inputs import default_operation, given_inputs, sidecar_hint
 from podlaw.authoring.testing.example_policies import ExamplePolicies
 from podlaw.authoring.testing.expectations import RuleResult, check_expectation
+from podlaw.authoring.testing.unknown_names import SchemaCursor
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import EvaluationFault, Problem, RequestError, UnsupportedRequest
 from podlaw.engine.evaluator import CHANGED_RULE_SETS
@@ -15,7 +15,7 @@ from podlaw.engine.missing_inputs.trials import without_guesses
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.rule_tree import Example, Rule, Source
-from podlaw.engine.syntax.yaml_nodes import plain_value
+from podlaw.engine.syntax.yaml_nodes import Mapping, plain_value
 from podlaw.engine.verdict import Request
 
 NOT_YOURS = "this is a fault of podlaw, not of the example: please report it"
@@ -81,7 +81,7 @@ def example_problems(
     for keyword, node in example.expected:
         if mismatch := check_expectation(result, keyword, plain_value(node)):
             advice = mismatch.hint or advice  # a later mismatch may have the same cause
-            hints = unread.hint(fact_schema, example.given) or advice, sidecar_hint(fact_schema, example.given)
+            hints = unread_field_hint(fact_schema, example.given) or advice, sidecar_hint(fact_schema, example.given)
             hint = "; ".join(filter(None, hints))
             hint = hint or ("" if result.firings else _unknown_input_hint(fact_schema, source.rule, inputs))
             yield node.place.problem(f"rule `{source.rule.name}` {mismatch.message}", hint)
@@ -102,3 +102,27 @@ def _unknown_input_hint(fact_schema: FactSchema, rule: Rule, inputs: Container[s
         if declared and declared.unknown_when_absent and declared.type.kind and name not in inputs:
             return f"the rule reads `{name}`, which is unknown in this example: add `{name}: {{}}` under `given`"
     return ""
+
+
+def unread_field_hint(fact_schema: FactSchema, given: Mapping) -> str:
+    """Return a hint about the first field that no rule can read, usually for its wrong path; "" if there is none."""
+    # Only the keys directly under each entry of `given` are checked.
+    for key, node in given.entries:
+        name, *steps = fact_schema.shorthands.get(key.value) or key.value.split(".")
+        if name not in fact_schema.inputs or not isinstance(node, Mapping):
+            continue
+        for child in node.keys():  # noqa: SIM118 - it is no dictionary
+            if not SchemaCursor(fact_schema, fact_schema.inputs[name].type).is_read((*steps, child)):
+                return f"no rule reads `{'.'.join((name, *steps, child))}`: {_advise(fact_schema, key.value, child)}"
+    return ""
+
+
+def _advise(fact_schema: FactSchema, key: str, child: str) -> str:
+    """Say where a field belongs. Under a shorthand such as `container`, authors expect that of the whole container."""
+    if path := fact_schema.shorthands.get(key):
+        name, *steps = path
+        if steps and SchemaCursor(fact_schema, fact_schema.inputs[name].type).is_read((*steps[:-1], child)):
+            return (
+                f"`{key}` stands for `{'.'.join(path)}`, so write `{'.'.join(path[:-1])}: {{{child}: ...}}` beside it"
+            )
+    return "objects are written as in Kubernetes, with `metadata` and `spec`"

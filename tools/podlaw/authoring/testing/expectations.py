@@ -11,13 +11,12 @@ from typing import Any, Final, NamedTuple
 from podlaw.authoring.testing.equal_amounts import ActualValues
 from podlaw.authoring.testing.example_paths import found_at, is_at
 from podlaw.authoring.testing.failure_text import list_messages, quote_all
-from podlaw.authoring.testing.undecided import why_undecided
 from podlaw.conformance.comparison import differing_paths
 from podlaw.engine.syntax.effect_parser import SETTING
 from podlaw.engine.syntax.exceptions import WARN
 from podlaw.engine.syntax.facts import FactSchema
-from podlaw.engine.syntax.rule_tree import Source
-from podlaw.engine.verdict import Verdict
+from podlaw.engine.syntax.rule_tree import Rule, Source
+from podlaw.engine.verdict import UNREADABLE_FIELD, Verdict
 
 _MAX_PATHS: Final = 3
 """The most differences within one value that a message lists."""
@@ -39,7 +38,7 @@ class RuleResult:
         self.fact_schema = fact_schema
         self.verdict = verdict
         self.values = ActualValues(fact_schema, verdict, pins_spelling)
-        self.why_undecided = why_undecided(source.rule, verdict)
+        self.why_undecided = _explain_undecided(source.rule, verdict)
 
         name = (source.rule_set.name, source.rule.name)
         self.firings = [firing for firing in verdict.trace if (firing.rule.ruleset, firing.rule.rule) == name]
@@ -49,6 +48,15 @@ class RuleResult:
         refusals = verdict.refusals + verdict.unreported
         self.rejections = [refusal for refusal in refusals if (refusal.rule.ruleset, refusal.rule.rule) == name]
         self.is_in_warn_mode = source.rule_set.mode == WARN
+
+
+def _explain_undecided(rule: Rule, verdict: Verdict) -> str:
+    """Return the failure of an example that must not pass just because its rule could not read a field; else ""."""
+    lines = {(case.place.file, case.place.line) for case in rule.cases}
+    for warning in verdict.warnings:
+        if UNREADABLE_FIELD in warning.explanation and (warning.rule.file, warning.rule.line) in lines:
+            return f"has no result: {warning.summary}"
+    return ""
 
 
 def check_expectation(result: RuleResult, keyword: str, expected: Any) -> Mismatch | None:

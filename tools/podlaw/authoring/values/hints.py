@@ -7,17 +7,17 @@ Only values that are written literally are judged, not the results of functions.
 """
 
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Final
 
 from podlaw.authoring.hints.default_limits import default_limit_hints
 from podlaw.authoring.hints.ephemeral_containers import ephemeral_container_hints
 from podlaw.authoring.hints.fallbacks import fallback_hints
-from podlaw.authoring.hints.owner_kinds import owner_kind_hints
 from podlaw.authoring.hints.path_reads import path_read_hints
 from podlaw.authoring.values.flow import Flow, FlowValue, Uses, WrittenAmount, WrittenText
 from podlaw.authoring.values.sets import ValueSets
 from podlaw.engine.checker.checked_rules import CheckedRule
+from podlaw.engine.checker.conversion_hints import as_operand
 from podlaw.engine.checker.dependencies import DefinitionIndex
 from podlaw.engine.checker.units import is_sensible
 from podlaw.engine.compiler import Lowered, lower_needed, lower_policy
@@ -28,6 +28,7 @@ from podlaw.engine.syntax.expression_tree import Tree, expressions, list_nodes
 from podlaw.engine.syntax.facts import ValueSet
 from podlaw.engine.syntax.minors import distinct
 from podlaw.engine.syntax.reader import nearest
+from podlaw.engine.syntax.tables import Table
 from podlaw.engine.syntax.types import EXACT, INT64
 
 _BRACED: Final = re.compile(r"\{\s*([A-Za-z]\w*(?:\.\w+|\[[^]{}]*\])*)\s*\}")
@@ -88,7 +89,7 @@ def hints_in(lowered: Lowered) -> Iterator[Problem]:
     for uses in all_uses:
         expected = list(_list_expectations(uses, sets, tree))
         kinds = [text for text, value_set in expected if value_set.name == sets.owner_kinds.name]
-        hints += owner_kind_hints(kinds, nodes, lowered.checker.tables)
+        hints += _check_owner_kinds(kinds, nodes, lowered.checker.tables)
         own = [(text, value_set) for text, value_set in expected if (text.place.file, text.text) not in copied]
         hints += _check_set_members(own, sets)
         hints += _check_choices(uses)
@@ -246,3 +247,31 @@ def _check_double_braces(rule: CheckedRule) -> Iterator[Problem]:
                 printed, name = match.group(0, 1)
                 hint = f"hint: `{{{printed}}}` prints the text `{printed}`, not a value"
                 yield message.place.problem(hint, f"write single braces: `{{{name}}}`")
+
+
+def _check_owner_kinds(
+    kinds: list[WrittenText], nodes: Sequence[Tree], tables: Mapping[str, Table]
+) -> Iterator[Problem]:
+    """Yield a hint if a rule names Job but not CronJob, and so misses every Job that a CronJob has created.
+
+    The rule consists of the ``nodes``, and compares ``owner.kind``, the kind of the topmost workload, with ``kinds``.
+    The table ``creatorsOfKind`` of the built-in rules says which kinds create which.
+    """
+    for kind in kinds:
+        creators = tables["creatorsOfKind"].rows.get((kind.text,))
+        if not creators or any(other.text in creators for other in kinds):
+            continue
+        creator = creators[0]
+        message = f"hint: if a {creator} has created the {kind.text}, `owner.kind` is {creator}"
+        comparison = next((node for node in nodes if _compares_with(node, kind)), None)
+        if comparison is None:
+            yield kind.place.problem(message, f"to cover that too, add {creator} beside it", written=kind.text)
+            continue
+        (value,) = (part for part in comparison.parts if part.place != kind.place)
+        operator = "not in" if comparison.word == "!=" else "in"
+        advice = f'to cover that too, write `{as_operand(value)} {operator} ["{kind.text}", "{creator}"]`'
+        yield comparison.place.problem(message, advice, written=comparison)
+
+
+def _compares_with(node: Tree, kind: WrittenText) -> bool:
+    return node.form == "compare" and any(part.form == "text" and part.place == kind.place for part in node.parts)
