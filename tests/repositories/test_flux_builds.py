@@ -422,3 +422,48 @@ COPIED_NAMESPACE = {"select": {"kind": "LimitRange"}, "fieldPaths": ["metadata.n
 def test_what_moves_the_limit_range_of_an_unrendered_folder(repository, fields, settings, expected):
     files = cluster("flux", "web", deploy("limits", **settings)) | unrendered(LIMITS, namespace="base", **fields)
     assert outcomes(repository, files | {"web/all.yaml": dump(web())}) == [expected]
+
+
+# What a parent or the settings leave open
+
+OTHER_SOURCE = manifest(
+    "source.toolkit.fluxcd.io/v1", "GitRepository", "other", "flux-system", {"url": "https://git.example/other.git"}
+)
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(
+    ("field", "value", "expected"), [("sourceRef/name", "flux-system", "not checked"), ("timeout", "5m", "admitted")]
+)
+def test_an_unapplied_patch_leads_a_child_to_this_repository(repository, field, value, expected):
+    child = deploy("web", targetNamespace="shop", sourceRef={"kind": "GitRepository", "name": "other"})
+    parent = deploy("children", patches=[json_patch("Kustomization", "web", f"/spec/{field}", value)])
+    files = cluster("flux", "limits", parent) | {"podlaw.yaml": "units: [{paths: [children]}]"}
+    files |= {"children/all.yaml": dump(OTHER_SOURCE, child), "web/all.yaml": dump(web(namespace="blog"))}
+    assert outcomes(repository, files | {"limits/all.yaml": dump(LIMITS)}) == [expected]
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(
+    ("target", "memory", "expected"),
+    [
+        ("shop", "2Gi", "not checked"),
+        ("shop", "1Gi", "admitted"),
+        ("blog", "2Gi", "admitted"),
+        ("${TEAM}", "2Gi", "admitted"),
+    ],
+)
+def test_a_unit_is_declared_for_another_namespace_than_it_is_deployed_to(repository, target, memory, expected):
+    parent = deploy("children", patches=[json_patch("Kustomization", "web", "/spec/targetNamespace", target)])
+    files = cluster("flux", "limits", parent) | {"podlaw.yaml": "units: [{paths: [web], namespace: big}]"}
+    files |= {"children/all.yaml": dump(deploy("web")), "web/all.yaml": dump(web(memory, namespace=""))}
+    assert outcomes(repository, files | {"limits/all.yaml": dump(LIMITS)}) == [expected]
+
+
+@pytest.mark.parametrize(("components", "expected"), [(["../part"], "not checked"), ([], "admitted")])
+def test_the_namespace_of_a_parent_is_not_that_of_what_its_child_deploys(repository, components, expected):
+    parent = deploy("children", targetNamespace="flux-system", components=components)
+    files = cluster("flux", "web", parent) | NO_ORIGIN | ELSEWHERE | {"web/all.yaml": dump(web())}
+    files |= {"part/kustomization.yaml": dump(COMPONENT | {"resources": ["child.yaml"]})}
+    files |= {"part/child.yaml": dump(deploy("limits", targetNamespace="shop")), "children/none.yaml": ""}
+    assert outcomes(repository, files) == [expected]

@@ -16,6 +16,7 @@ from tests.repositories.deployed_shops import (
     limits,
     outcomes,
     overlay,
+    quota,
     release,
     sized,
     template,
@@ -275,6 +276,25 @@ def test_the_printed_line_accepts_no_later_gap(repository, name):
     assert "add this after `ignore: [` in podlaw.yaml" in " ".join(ran.out.split())
     (entry,) = (line.strip() for line in ran.out.splitlines() if line.startswith("    {"))
     assert repository({"podlaw.yaml": line.replace("ignore: [", f"ignore: [{entry}")}).status == 0
+
+
+@pytest.mark.renderers
+def test_the_printed_line_accepts_no_namesake_in_another_namespace(repository):
+    files = SHOP | chart() | release(valuesFrom=FROM_CONFIG_MAP) | {"limits/blog.yaml": dump(limits("blog"))}
+    (line,) = (line.strip() for line in repository(files).out.splitlines() if line.startswith("    ignore: "))
+    assert repository({"podlaw.yaml": line}).status == 0
+
+    namesake = release("blog", valuesFrom=FROM_CONFIG_MAP)["apps/web.yaml"]
+    ran = repository({"apps/web.yaml": f"{files['apps/web.yaml']}---\n{namesake}"})
+    assert "✗ HelmRelease blog/web" in ran.out
+    assert "? HelmRelease shop/web" in ran.out
+
+
+@pytest.mark.parametrize(("destination", "expected"), [("shop", "not checked"), ("blog", "rejected")])
+def test_the_defaults_of_another_revision_may_satisfy_a_quota(repository, destination, expected):
+    files = GIT | {"web.yaml": dump(web(""), quota()), "limits/all.yaml": dump(limits(""))}
+    ran = repository(files | argo("limits", destination, targetRevision="v1"), "-o", "json")
+    assert outcomes(ran) == [expected]
 
 
 def test_an_audit_prints_the_line_once_and_whole(repository):

@@ -130,8 +130,8 @@ class DeployerGaps:
                 yield Findings(unread=[], withdrawals=[Withdrawal(content, subjects, reason)])
             yield self._follow([_describe(subject, content, target) for subject in subjects], title)
 
-        unread, withdrawals = self._follow(list(self._scan_unbuilt(target, contents, settings)), title)
-        yield Findings([item._replace(namespace=_move(item.namespace, target)) for item in unread], withdrawals)
+        unbuilt = self._scan_unbuilt(target, contents, settings)
+        yield self._follow([item._replace(namespace=_move(item.namespace, target)) for item in unbuilt], title)
 
     def _find_cause(self, target: DeployedFolder, contents: list[Content], settings: list[str]) -> _Cause | None:
         """Return why a target with some unapplied ``settings`` may differ from its contents; None if it cannot."""
@@ -174,7 +174,8 @@ class DeployerGaps:
         while waiting:
             deployer = waiting.pop()
             targets = self._deployed.read_targets(deployer) or self._deployed.guess_targets(deployer)
-            own_targets = [target for target in targets if target.may_be_own_source]
+            # The gap may change its source too, so a folder of this checkout counts whatever repository it names.
+            own_targets = [target for target in targets if target.may_be_own_source or self._list_contents(target)]
             if any(target.path for target in own_targets):  # else it installs a chart from a registry
                 unread.append(Unread(Role.DEPLOYER, "", real(deployer.file)))
             for target in own_targets:

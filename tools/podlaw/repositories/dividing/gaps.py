@@ -49,8 +49,8 @@ def note_gap(  # noqa: PLR0913 - what only some gaps have is named
 
     name = os.path.relpath(file or notice.file, settings.file.parent)
     if notice.identity:  # of a deployer, which may share its file with others
-        _kind, _namespace, deployer, _place = notice.identity
-        name += f"#{deployer}"
+        _kind, namespace, deployer, _place = notice.identity
+        name += f"#{namespace}/{deployer}"
     gap = Gap(
         constraints=list_namespaces(Role.CONSTRAINT),
         workloads=list_namespaces(Role.WORKLOAD),
