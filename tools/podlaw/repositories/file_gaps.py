@@ -75,9 +75,7 @@ class FileGaps:
         """Return objects in each namespace that they can be in, and withdraw the admission of what they deploy."""
         if self._settings.has_context_namespace and namespace == self._planner.namespace:
             namespace = ""  # kubectl cannot apply a gap, so its context says nothing
-        findings = self._deployer_gaps.place(found, anchor, namespace, notice.title)
-        findings.withdraw_admissions()
-        return findings.unread
+        return self._deployer_gaps.place(found, anchor, namespace, notice.title)
 
     def _note_skipped_patches(self, units: Units) -> None:
         """Make a gap of each kustomization that would change an object, which was read from its file instead."""

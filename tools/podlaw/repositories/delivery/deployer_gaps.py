@@ -8,11 +8,9 @@ that a rejection shows, but no workload of that chart counts as admitted. The ga
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from enum import Enum, auto
 from functools import cache
 from itertools import chain
 from pathlib import Path
-from typing import NamedTuple
 
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
 from podlaw.manifests.problems.notices import UNAPPLIED_PATCH, Notice
@@ -33,39 +31,8 @@ from podlaw.repositories.inputs.files import is_within, real
 from podlaw.repositories.inputs.sources import STANDARD_INPUT
 
 
-class _Cause(Enum):
-    """Why what a deployer applies may differ from what podlaw has read."""
-
-    OTHER_VALUES = auto()
-    """Its chart was rendered with other values."""
-    SETTING = auto()
-    """A setting that podlaw does not apply may change any object."""
-    PATCHES = auto()
-    """The folder was not built as the deployer does it. Only the objects that its patches select may differ."""
-
-
-class Withdrawal(NamedTuple):
-    """Subjects of a content that must not count as admitted."""
-
-    content: Content
-    subjects: Sequence[Subject]
-    reason: str
-
-
-class Findings(NamedTuple):
-    """What a gap holds, and the admissions that it costs."""
-
-    unread: list[Unread]
-    withdrawals: list[Withdrawal]
-
-    def withdraw_admissions(self) -> None:
-        """Mark the workloads in their units."""
-        for content, subjects, reason in self.withdrawals:
-            withdraw_admission(content.unit, subjects, reason)
-
-
 class DeployerGaps:
-    """Finds what gaps hold by following the deployers. Only :meth:`note_all` changes the units."""
+    """Finds what gaps hold by following the deployers, and withdraws the admission of the workloads that it meets."""
 
     def __init__(self, deployed: Deployed) -> None:
         self._deployed = deployed
@@ -88,11 +55,10 @@ class DeployerGaps:
         for deployer in self._deployers:
             unread: list[Unread] = []
             for target in deployer.targets:
-                for findings in self._examine(target, deployer.subject.title):
-                    findings.withdraw_admissions()
-                    # A piped deployer, or one that names the upstream of a fork, costs ticks but fails no run.
-                    if target.may_be_own_source and deployer.subject.file != STANDARD_INPUT:
-                        unread += findings.unread
+                held = self._examine(target, deployer.subject.title)
+                # A piped deployer, or one that names the upstream of a fork, costs ticks but fails no run.
+                if target.may_be_own_source and deployer.subject.file != STANDARD_INPUT:
+                    unread += held
             if unread:
                 self._note_gap(deployer, unread)
                 files.update(item.file for item in unread)
@@ -112,36 +78,30 @@ class DeployerGaps:
         unit.unchecked = [*(item for item in unit.unchecked if item is not old), new]
         note_gap(unit, new, unread, self._reader.settings, clusters=clusters)
 
-    def _examine(self, target: DeployedFolder, title: str) -> Iterator[Findings]:
-        """Yield what the deployer with a ``title`` may change in a target, in ways that podlaw does not follow."""
+    def _examine(self, target: DeployedFolder, title: str) -> list[Unread]:
+        """Return what the deployer with a ``title`` may change in a target, in ways that podlaw does not follow."""
         contents = self._list_contents(target)
         settings = unapplied_settings(target, contents)
-        cause = self._find_cause(target, contents, settings)
-        if cause is None:
-            return
+        lacks_values = any(content.is_chart and has_other_values(content.settings, target) for content in contents)
+        may_change_any_object = lacks_values or may_change_amounts(set(settings) - {"patches", "kustomize.patches"})
+        lacks_build = may_change_amounts(settings) or target.build_path in self._reader.failed_builds
+        if not may_change_any_object and not lacks_build:
+            return []
 
         reason = f"{title} may change it: podlaw does not apply {', '.join(settings) or 'its values'}"
+        unread = []
         for content in contents:
             subjects = _list_relevant(content)
-            if cause is _Cause.PATCHES:
+            if not may_change_any_object:  # only those that its patches select may differ
                 subjects = [subject for subject in subjects if may_patch(target.overlay, subject)]
-            keeps_admission = cause is _Cause.OTHER_VALUES and self._is_deployed_as_read(content)
+            keeps_admission = lacks_values and self._is_deployed_as_read(content)
             if not keeps_admission:
-                yield Findings(unread=[], withdrawals=[Withdrawal(content, subjects, reason)])
-            yield self._follow([_describe(subject, content, target) for subject in subjects], title)
+                withdraw_admission(content.unit, subjects, reason)
+            unread += self._follow([_describe(subject, content, target) for subject in subjects], title)
 
         unbuilt = self._scan_unbuilt(target, contents, settings)
-        yield self._follow([item._replace(namespace=_move(item.namespace, target)) for item in unbuilt], title)
-
-    def _find_cause(self, target: DeployedFolder, contents: list[Content], settings: list[str]) -> _Cause | None:
-        """Return why a target with some unapplied ``settings`` may differ from its contents; None if it cannot."""
-        if any(content.is_chart and has_other_values(content.settings, target) for content in contents):
-            return _Cause.OTHER_VALUES
-        if may_change_amounts(set(settings) - {"patches", "kustomize.patches"}):
-            return _Cause.SETTING
-        if may_change_amounts(settings) or target.build_path in self._reader.failed_builds:
-            return _Cause.PATCHES
-        return None
+        unread += self._follow([item._replace(namespace=_move(item.namespace, target)) for item in unbuilt], title)
+        return unread
 
     def _scan_unbuilt(self, target: DeployedFolder, contents: list[Content], settings: list[str]) -> Iterator[Unread]:
         """Yield the objects that no unit has, because only other values switch them on, or only a build shows them."""
@@ -165,7 +125,7 @@ class DeployerGaps:
             contents += (content for file in files for content in self._deployed.contents.get(file, ()))
         return contents
 
-    def _follow(self, found: Sequence[Unread], title: str) -> Findings:
+    def _follow(self, found: Sequence[Unread], title: str) -> list[Unread]:
         """Return the objects of a gap, with all that the deployers among them deploy from this checkout."""
         unread = [item for item in found if item.deployer is None]
         waiting = [item.deployer for item in found if item.deployer is not None]
@@ -186,10 +146,11 @@ class DeployerGaps:
 
         # The gap may change where these deployers lead, so their constraints can be in any namespace.
         unread += (Unread(Role.CONSTRAINT, EVERYWHERE, real(item.file)) for item in _select(Role.CONSTRAINT, reached))
-        reason = f"it is deployed through {title}, which is not checked"
-        return Findings(unread, [Withdrawal(content, content.subjects, reason) for content in reached])
+        for content in reached:
+            withdraw_admission(content.unit, content.subjects, f"it is deployed through {title}, which is not checked")
+        return unread
 
-    def place(self, found: Iterable[Unread], anchor: Path, namespace: str, title: str) -> Findings:
+    def place(self, found: Iterable[Unread], anchor: Path, namespace: str, title: str) -> list[Unread]:
         """Return the objects of an unread file or folder, in each namespace that its deployers can give them.
 
         ``anchor`` is the file that defines the gap, and ``namespace`` is for what gets none from anywhere.
