@@ -6,7 +6,7 @@ from glob import glob
 from pathlib import Path
 from typing import Any, Final
 
-from podlaw.manifests.json_path import text_at
+from podlaw.manifests.json_path import leaves, text_at
 from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.manifests.units.subjects import CLAIM, POD, Source
 from podlaw.repositories.inputs.files import documents_in, real
@@ -45,7 +45,7 @@ def _asserted_by_tests(sources: Sequence[Source]) -> set[Path]:
     tests = (source for source in sources if any(group in source.data for group in _TEST_API_GROUPS))
     for test in tests:
         documents = [document.value for document in documents_in(test.data)]
-        for operation, pattern in _named_files(documents, ""):
+        for operation, pattern in _named_files(documents):
             files = _match_files(Path(test.label).parent, pattern)
             if operation in _ASSERTING_OPERATIONS:
                 asserted |= files
@@ -73,19 +73,13 @@ def _asserted_by_name(sources: Sequence[Source]) -> set[Path]:
     return {real(path) for path in operations if path.parent in test_folders}
 
 
-def _named_files(value: Any, operation: str) -> Iterator[tuple[str, str]]:
+def _named_files(documents: list[Any]) -> Iterator[tuple[str, str]]:
     """Yield an operation and a file for each file that a test may name, as in ``assert: {file: ready.yaml}``."""
-    if isinstance(value, list):
-        for item in value:
-            if isinstance(item, str):
-                yield operation, item
-            else:
-                yield from _named_files(item, operation)
-    elif isinstance(value, dict):
-        if name := text_at(value, "file"):
-            yield operation, name
-        for key, child in value.items():
-            yield from _named_files(child, key)
+    for (*above, last), name in leaves(documents):
+        is_list_item = isinstance(last, int)
+        if isinstance(name, str) and (is_list_item or last == "file"):
+            keys = [step for step in above if isinstance(step, str)]
+            yield keys[-1] if keys else "", name
 
 
 def _has_only_status(source: Source) -> bool:
