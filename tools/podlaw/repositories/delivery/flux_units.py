@@ -17,7 +17,6 @@ from typing import Final, NamedTuple
 
 from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.delivery.deployed import Deployed
-from podlaw.repositories.delivery.needless_patches import PatchFilter
 from podlaw.repositories.deployers.flux_overlays import describe_build
 from podlaw.repositories.deployers.gitops import DeployedFolder
 from podlaw.repositories.dividing.plain_units import PlainFiles
@@ -45,9 +44,7 @@ class FluxUnits:
         self._reader = plain.reader
         self._planner = planner = plain.reader.planner
         self._plain_files = plain
-        self._patch_filter = PatchFilter(planner.discovery)
         self._discovered = replace(planner.layout)
-        self._input_files = set(planner.layout.files)
         self._declared = {real(path) for entry in planner.declared_layouts for path in entry.paths}
 
     def with_builds(self, written: Units) -> Units:
@@ -56,7 +53,6 @@ class FluxUnits:
         units = written
         previous: tuple[set[Path], set[Path]] = (set(), set())
         for _ in range(_MAX_NESTING):
-            self._note_needless_overlays(units)
             deployed = Deployed(units, self._reader)
             builds = self._find_builds(deployed, known)
             failed = self._reader.try_builds([build.job for build in builds.values()])
@@ -68,28 +64,6 @@ class FluxUnits:
             previous = set(builds), replaced
             units = self._replace(written, list(builds.values()), replaced)
         return units
-
-    def _note_needless_overlays(self, units: Units) -> None:
-        """Tell the reader which patches cannot matter. From then on, their deployers count as having none."""
-        self._reader.needless_overlays.clear()
-        deployed = Deployed(units, self._reader)
-        needless, needed = set(), set()
-        for target in deployed.known_targets:
-            if not target.overlay.digest:
-                continue
-            if self._can_skip_build(target, deployed):
-                needless.add(target.overlay.digest)
-            else:
-                needed.add(target.overlay.digest)  # its copies in other clusters may have other paths
-        self._reader.needless_overlays.update(needless - needed)
-
-    def _can_skip_build(self, target: DeployedFolder, deployed: Deployed) -> bool:
-        if not target.is_own_source:
-            return False
-        paths = deployed.list_target(target)
-        if not paths or not all(map(self._is_in_input, paths)):  # only a build shows a folder that is partly missing
-            return False
-        return self._patch_filter.are_needless(target.overlay, target.folder)
 
     def _find_builds(self, deployed: Deployed, known: Container[Path]) -> dict[Path, _Build]:
         """Return the builds by their paths. The ``known`` paths are units or plain files already."""
@@ -115,15 +89,10 @@ class FluxUnits:
         paths = deployed.list_target(target)
         if any(is_within(path, self._declared) for path in paths):
             return False
-        in_input = [path for path in paths if self._is_in_input(path)]
+        in_input = [path for path in paths if self._planner.is_in_input(path)]
         if target.overlay.digest:
             return bool(in_input)
         return in_input == paths and any(path not in known and path.suffix != ".json" for path in paths)
-
-    def _is_in_input(self, path: Path) -> bool:
-        kustomization = self._planner.discovery.kustomizations.at(path)
-        file = kustomization.file if kustomization else path
-        return file in self._input_files
 
     def _replace(self, written: Units, builds: Sequence[_Build], replaced: set[Path]) -> Units:
         """Return the units as they were first read, but with builds instead of the ``replaced`` files and folders."""
