@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podlaw.repositories.renderers.chart_versions import is_in_range
+from podlaw.repositories.renderers.charts import is_in_range
 from tests.repositories.manifests import ABOVE_MAX, CHART, deployment, limit_range, rejections, words
 
 renderers = pytest.mark.renderers

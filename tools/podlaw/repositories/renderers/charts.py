@@ -7,12 +7,12 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any, Final
 
+from podlaw.engine.values import versions
 from podlaw.manifests.json_path import items_at, text_at
 from podlaw.repositories.inputs.files import Files, is_within, real
 from podlaw.repositories.inputs.programs import RenderError, Runner, installed
 from podlaw.repositories.inputs.settings import UnitSettings
 from podlaw.repositories.renderers.capabilities import Capabilities
-from podlaw.repositories.renderers.chart_versions import is_in_range
 
 CHART: Final = "Chart.yaml"
 _FILE_SCHEME: Final = "file://"
@@ -20,6 +20,8 @@ _LOCK_FILES: Final = ("Chart.lock", "requirements.lock")
 _COPIED_VALUES: Final = re.compile(r"\bpodlaw-values-([0-9]+)\.yaml")
 _FAILS: Final = "`helm template` fails with these values: name others in podlaw.yaml, or exclude it"
 _SKIP_SCHEMA: Final = "--skip-schema-validation"
+_RELEASE: Final = re.compile(r"v?([0-9]{1,18}\.[0-9]{1,18}\.[0-9]{1,18})")
+_BOUND: Final = re.compile(r"(>=|<=|!=|[<>=^~]?)v?((?:[0-9]{1,18}\.?){0,3})(?:[xX*]\.?)*(?:-0)?")
 
 
 def dependencies(chart: Path, files: Files) -> list[dict[str, Any]]:
@@ -215,3 +217,12 @@ def _download_dependencies(chart: Path, helm: str, files: Files, runner: Runner)
         if url.startswith(("http://", "https://")):
             runner.run([helm, "repo", "add", "--force-update", *private_config, f"repository-{number}", url], failure)
     runner.run([helm, "dependency", "build", *private_config, str(chart)], failure)
+
+
+def is_in_range(version: str, allowed: str) -> bool:
+    """Whether a version is in a range, as in Helm. A pre-release, or another syntax, only matches the same text."""
+    release = _RELEASE.fullmatch(version)
+    if version == allowed or release is None:
+        return version == allowed
+    ranges = re.sub(r"(\S+) - ", r">=\1 <=", allowed).split("||")
+    return any(versions.is_in_range(release[1], bounds.strip() or "*", _BOUND) for bounds in ranges)
