@@ -7,8 +7,8 @@ a wrong answer. Such a rule is therefore silenced, and the response says to send
 
 from collections.abc import Iterator, Mapping, Sequence, Set
 from copy import deepcopy
-from functools import lru_cache
 from typing import Any, Final, NamedTuple
+from weakref import WeakKeyDictionary
 
 from podlaw.core.v1 import core_pb2 as core
 from podlaw.engine import Policy, Request
@@ -92,6 +92,10 @@ class _LostFact(NamedTuple):
     parents: tuple[FieldName, ...]
 
 
+_can_lose_by_policy: Final[WeakKeyDictionary[Policy, bool]] = WeakKeyDictionary()
+_candidates_by_policy: Final[WeakKeyDictionary[Policy, list[LostRead]]] = WeakKeyDictionary()
+
+
 def find_lost_reads(message: pb.EvaluateRequest, request: Request, policy: Policy) -> Sequence[LostRead]:
     """Return the uses of fields that the typed objects of a request cannot carry."""
     # The search for the rules takes long, and callers who send text never need it.
@@ -112,18 +116,20 @@ def find_logged_lost_reads(policy: Policy, inputs: Mapping[str, Any], typed: Seq
     return lost_reads
 
 
-@lru_cache(16)
 def _can_lose_fields(policy: Policy) -> bool:
-    schemas = [rules.outline.fact_schema for rules in (policy, policy.parts.get("node")) if rules]
-    return any(list_lost_facts(schema, name) for schema in schemas for name in MESSAGES)
+    if policy not in _can_lose_by_policy:
+        schemas = [rules.outline.fact_schema for rules in (policy, policy.parts.get("node")) if rules]
+        _can_lose_by_policy[policy] = any(list_lost_facts(schema, name) for schema in schemas for name in MESSAGES)
+    return _can_lose_by_policy[policy]
 
 
-@lru_cache(16)
 def _list_candidates(policy: Policy) -> list[LostRead]:
-    candidates = list(_find_lost_reads_in(policy, is_admission=True))
-    if node_policy := policy.parts.get("node"):
-        candidates += _find_lost_reads_in(node_policy, is_admission=False)
-    return candidates
+    if policy not in _candidates_by_policy:
+        candidates = list(_find_lost_reads_in(policy, is_admission=True))
+        if node_policy := policy.parts.get("node"):
+            candidates += _find_lost_reads_in(node_policy, is_admission=False)
+        _candidates_by_policy[policy] = candidates
+    return _candidates_by_policy[policy]
 
 
 def check_typed_objects(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
