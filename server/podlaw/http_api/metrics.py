@@ -19,11 +19,7 @@ from podlaw.server.tls import HttpsContext
 from podlaw.v1 import policy_pb2 as pb
 
 _SECONDS: Final = (0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30)
-_OUTCOMES: Final[dict[int, str]] = {
-    pb.ADMISSION_ADMITTED: "admitted",
-    pb.ADMISSION_REJECTED: "rejected",
-    pb.ADMISSION_NOT_CHECKED: "not_checked",
-}
+_OUTCOMES: Final = {number: name.removeprefix("ADMISSION_").lower() for name, number in pb.Admission.items()}
 
 MAX_FINDING_NAMES: Final = 500
 """Rules give the names, never a request; but each reload can bring new ones. Further names count as "other"."""

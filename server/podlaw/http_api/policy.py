@@ -7,7 +7,7 @@ needs a proxy.
 """
 
 import time
-from collections.abc import Awaitable, Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from contextvars import ContextVar
 from typing import Any, Final, cast, override
 
@@ -109,19 +109,7 @@ def _describe_service() -> DescService:
 
 
 def _make_endpoint(name: str, calls: Calls) -> Endpoint[bytes, bytes]:
-    method = MethodInfo(
-        name=name,
-        service_name=SERVICE_NAME,
-        input=bytes,
-        output=bytes,
-        idempotency_level=IdempotencyLevel.UNKNOWN,
-        stream_type=StreamType.UNARY,
-    )
-    return Endpoint.unary(method=method, function=_make_handler(name, calls))
-
-
-def _make_handler(name: str, calls: Calls) -> Callable[[bytes, _Context], Awaitable[bytes]]:
-    async def method(request: bytes, context: _Context) -> bytes:
+    async def handle(request: bytes, context: _Context) -> bytes:
         headers = context.request_headers
         request_id = request_id_of(headers.get(REQUEST_ID_KEY, ""))
         context.response_headers[REQUEST_ID_KEY] = request_id
@@ -133,7 +121,15 @@ def _make_handler(name: str, calls: Calls) -> Callable[[bytes, _Context], Awaita
             raise _connect_error(status_pb2.Status.FromString(answer.status))
         return answer.data
 
-    return method
+    method = MethodInfo(
+        name=name,
+        service_name=SERVICE_NAME,
+        input=bytes,
+        output=bytes,
+        idempotency_level=IdempotencyLevel.UNKNOWN,
+        stream_type=StreamType.UNARY,
+    )
+    return Endpoint.unary(method=method, function=handle)
 
 
 def peer_name(address: str) -> str:

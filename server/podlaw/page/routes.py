@@ -1,6 +1,6 @@
 """Serves the files of the page."""
 
-from collections.abc import Awaitable, Callable
+from functools import partial
 from pathlib import Path
 from typing import Final
 
@@ -31,12 +31,9 @@ def page_routes() -> tuple[BaseRoute, ...]:
     for file in sorted(FOLDER.rglob("*")):
         if file.suffix in _TYPES:
             path = "/" if file.name == "index.html" else f"/{file.relative_to(FOLDER).as_posix()}"
-            routes.append(Route(path, _file_handler(file)))
+            routes.append(Route(path, partial(_send_file, file)))
     return tuple(routes)
 
 
-def _file_handler(file: Path) -> Callable[[Request], Awaitable[Response]]:
-    async def answer(_: Request) -> Response:
-        return Response(file.read_bytes(), media_type=_TYPES[file.suffix], headers=_HEADERS)
-
-    return answer
+async def _send_file(file: Path, _: Request) -> Response:
+    return Response(file.read_bytes(), media_type=_TYPES[file.suffix], headers=_HEADERS)

@@ -4,7 +4,7 @@ On GKE Autopilot, ``warden-mutating`` adjusts requests and limits, but can be ig
 before podlaw checks the template.
 """
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Mapping
 from importlib.resources import files
 from typing import Any, Final
 
@@ -51,19 +51,11 @@ def is_own_mutator(mutator: Mapping[str, Any]) -> bool:
     return str(mutator["name"]).endswith(_OWN)
 
 
-def mutator_of(subject: Subject, namespace: Any, mutators: Iterable[Mapping[str, Any]], *, own: bool = False) -> str:
-    """Return the name of the first mutator that selects a new object; "" if none does.
-
-    With ``own``, only podlaw's webhook is considered; otherwise, only the others. Match conditions count as true.
-    """
-    for mutator in mutators:
-        if is_own_mutator(mutator) == own and selects_creation(mutator, subject, namespace):
-            return str(mutator["name"])
-    return ""
-
-
 def selects_creation(webhook: Mapping[str, Any], subject: Subject, namespace: Any) -> bool:
-    """Whether the rules and selectors of a webhook or admission policy match a new object in a Namespace."""
+    """Whether the rules and selectors of a webhook or admission policy match a new object in a Namespace.
+
+    Match conditions count as true.
+    """
     return (
         any(_covers_creation(rule, f"{subject.kind.lower()}s") for rule in webhook.get("rules") or ())
         and _selects(webhook.get("namespaceSelector"), namespace)

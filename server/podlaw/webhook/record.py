@@ -4,7 +4,6 @@ If the object could not be checked, the line has a ``reason``, and also ``"faile
 """
 
 import logging
-from collections.abc import Callable
 from typing import Final
 
 from prometheus_client import Counter
@@ -12,8 +11,7 @@ from prometheus_client import Counter
 from podlaw.http_api.metrics import Metrics
 from podlaw.manifests.objects.names import controller_references
 from podlaw.manifests.units.subjects import POD
-from podlaw.server.calls import Call
-from podlaw.server.jobs import JobResult
+from podlaw.server.decision_log import DecisionLog
 from podlaw.server.log import log_event
 from podlaw.webhook.messages import AdmissionResponse, Review
 
@@ -42,13 +40,10 @@ class DeniedPods:
 class ReviewRecorder:
     """Records the reviews of the validating or the mutating webhook."""
 
-    def __init__(
-        self, metrics: Metrics, every: int, decisions: Callable[[Call], None] | None, *, is_mutating: bool
-    ) -> None:
+    def __init__(self, metrics: Metrics, every: int, decisions: DecisionLog | None, *, is_mutating: bool) -> None:
         """Register the counters.
 
-        Of the uneventful reviews, only one in ``every`` is logged. ``decisions`` writes to the decision log, if there
-        is one.
+        Of the uneventful reviews, only one in ``every`` is logged.
         """
         self._metrics = metrics
         self._log_every = every
@@ -65,23 +60,9 @@ class ReviewRecorder:
         """Record the answer to a review, which took ``seconds``."""
         self._results.labels(answer.result).inc()
         self._metrics.count_findings(answer.names)
-        self._log_decision(review, answer, seconds)
+        if self._decisions and answer.decided:  # the evaluations behind the answer count as one batch call
+            self._decisions.add("BatchEvaluate", review.uid, *answer.decided)
         self._log_line(review, answer, seconds)
-
-    def _log_decision(self, review: Review, answer: AdmissionResponse, seconds: float) -> None:
-        """Pass the evaluations behind an answer to the decision log, as if they were one batch call."""
-        if self._decisions and answer.decided:
-            request, response = answer.decided
-            call = Call(
-                method="BatchEvaluate",
-                request_id=review.uid,
-                caller="webhook",
-                code="OK",
-                seconds=seconds,
-                request=request,
-                answer=JobResult(response, seconds=seconds),
-            )
-            self._decisions(call)
 
     def _log_line(self, review: Review, answer: AdmissionResponse, seconds: float) -> None:
         """Write the line of a review. It has names, and no other text of the object."""

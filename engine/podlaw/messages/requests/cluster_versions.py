@@ -11,7 +11,7 @@ from podlaw.engine import Policy, Request
 from podlaw.engine.questions import VERSION
 from podlaw.engine.values.minors import number
 from podlaw.manifests.json_path import text_at
-from podlaw.messages.requests.nearest_version import kubelet_version, nearest_version, stand_in_notice
+from podlaw.messages.requests.nearest_version import kubelet_version, nearest_version
 from podlaw.v1 import policy_pb2 as pb
 
 _OLDEST_ASSUMED: Final = "1.34"
@@ -116,7 +116,8 @@ def choose_versions(
         return ClusterVersions(control_plane, control_plane)
     kubelet = kubelets[0]
     if kubelet.notice and kubelet.minor != control_plane.minor:
-        kubelet = kubelet._replace(notice=stand_in_notice(kubelet_version(nodes[0]), kubelet.minor))
+        effect = f"a kubelet of {kubelet.minor} stands in for it, and may differ"
+        kubelet = kubelet._replace(notice=f"the rules do not cover Kubernetes {kubelet_version(nodes[0])}: {effect}")
     return ClusterVersions(control_plane, kubelet)
 
 

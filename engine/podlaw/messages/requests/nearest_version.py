@@ -25,11 +25,6 @@ def nearest_version(version: str, minors: Sequence[str]) -> tuple[str, str]:
     return nearest, f"the rules do not cover Kubernetes {version}: answers are for {nearest}, and may differ"
 
 
-def stand_in_notice(version: str, nearest: str) -> str:
-    """Return the notice about a kubelet that the rules do not cover, if the control plane has a version of its own."""
-    return f"the rules do not cover Kubernetes {version}: a kubelet of {nearest} stands in for it, and may differ"
-
-
 def emulation_notice(emulated: str, real: str) -> str:
     """Return a notice if a server emulates another version. That turns back its feature gates, but no other code."""
     if emulated == real:

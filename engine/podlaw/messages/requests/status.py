@@ -46,13 +46,6 @@ class UnreadableError(Exception):
 class LargeAnswerError(Exception):
     """An answer is larger than its caller accepts."""
 
-    def __init__(self, size: int, most: int) -> None:
-        """Take the size of the answer and its limit, in bytes."""
-        super().__init__(
-            f"the answer has {size} bytes, more than {most}: ask for fewer facets or less trace, or let the client "
-            f"receive more and say so in max_answer_bytes"
-        )
-
 
 _STATUSES: Final[dict[type[Exception], tuple[int, str, str]]] = {
     UnreadableError: (code_pb2.INVALID_ARGUMENT, "DAMAGED_MESSAGE", ""),

@@ -17,7 +17,7 @@ from google.rpc import code_pb2
 from podlaw.cases.answering.messages import Answered
 from podlaw.cases.answering.node_facets import NODE_FACETS, POD_TOTAL_FACETS, SURROUNDINGS, is_stored, totals
 from podlaw.cases.answering.own_facets import DEFAULTS, OUTCOME, defaults, outcome
-from podlaw.cases.answering.request_messages import CheckAsNewRequest
+from podlaw.cases.answering.request_messages import request_of_case
 from podlaw.cases.answering.whole_call import CALL_FACETS, POD_FACETS, Call, message_for
 from podlaw.engine import Request, RequestError, UnsupportedRequest
 from podlaw.engine.values.quantity import parse
@@ -86,16 +86,7 @@ class CaseEvaluator:
 
     def answer_to(self, inputs: Mapping[str, Any], question: str) -> Answered:
         """Evaluate these inputs with the version and operation of the case, without the cache."""
-        request_type = CheckAsNewRequest if self.given.get("checkAsNew") is True else Request
-        request = request_type(
-            inputs=inputs,
-            kubernetes=self.kubernetes,
-            operation=self.given.get("operation", "CREATE"),
-            subresource=self.given.get("subresource", ""),
-            question=question,
-            without_house_values=self.given.get("withoutHouseValues"),
-        )
-        return self.ask(request)
+        return self.ask(request_of_case(self.given, inputs, self.kubernetes, question))
 
     def judged(self, question: str = "") -> Answered:
         """Return the verdict on the object of the case, with its LimitRanges and RuntimeClass."""

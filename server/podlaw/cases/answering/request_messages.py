@@ -33,6 +33,19 @@ class CheckAsNewRequest(Request, frozen=True):
     """A request whose message sets ``check_as_new``. The service takes that step, so the engine has no such field."""
 
 
+def request_of_case(given: Mapping[str, Any], inputs: Mapping[str, Any], kubernetes: str, question: str) -> Request:
+    """Return the request about some inputs, with the operation and the other settings that a case has ``given``."""
+    request_type = CheckAsNewRequest if given.get("checkAsNew") is True else Request
+    return request_type(
+        inputs=inputs,
+        kubernetes=kubernetes,
+        operation=given.get("operation", "CREATE"),
+        subresource=given.get("subresource", ""),
+        question=question,
+        without_house_values=given.get("withoutHouseValues"),
+    )
+
+
 def request_message(request: Request) -> pb.EvaluateRequest:
     """Return the message for a request; objects are sent as JSON manifests.
 

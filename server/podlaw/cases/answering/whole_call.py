@@ -15,7 +15,7 @@ from podlaw.cases.answering.own_facets import (
     pod_eviction,
     qualified_name,
 )
-from podlaw.cases.answering.request_messages import not_a_request, request_message
+from podlaw.cases.answering.request_messages import not_a_request, request_message, request_of_case
 from podlaw.engine import FieldViolation, Policy, Request, RequestError
 from podlaw.evaluation.call import evaluate
 from podlaw.messages.requests.facets import NODE_REPORT, ON_NODE, WHOLE_VERDICT
@@ -62,10 +62,6 @@ def message_for(given: Mapping[str, Any], kubernetes: str, facet: str) -> pb.Eva
 
     if given.get("olderKubelet"):
         message.kubernetes, message.control_plane = "", kubernetes
-    message.without_house_values = given.get("withoutHouseValues") is True
-    message.repeats_mutation = given.get("withoutHouseValues") is False
-    if given.get("checkAsNew") is True:
-        message.check_as_new = True
     message.node.SetInParent()
     message.node.stored = given.get("stored") is True
     message.facets.append(WHOLE_VERDICT if facet in POD_FACETS else NODE_REPORT)
@@ -78,7 +74,7 @@ def _engine_request(case_input: Mapping[str, Any], kubernetes: str) -> Request:
 
     if kubelet := case_input.get("olderKubelet"):
         inputs["node"] = with_kubelet_version(inputs["node"], kubelet)
-    return Request(inputs, kubernetes, case_input.get("operation", "CREATE"), case_input.get("subresource", ""))
+    return request_of_case(case_input, inputs, kubernetes, question="")
 
 
 def node_input(inputs: Mapping[str, Any], state: pb.NodeState) -> dict[str, Any]:

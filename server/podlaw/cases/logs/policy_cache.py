@@ -18,18 +18,15 @@ class PolicyCache:
     """The policies of a server, by digest."""
 
     def __init__(self, policies: Sequence[Policy] = ()) -> None:
-        self._loaded = _by_digest(policies)
+        self._loaded: dict[str, LoadedPolicy] = {}
+        self.use(policies)
 
     def use(self, policies: Sequence[Policy]) -> None:
         """Add the policies that the server now uses."""
-        current = _by_digest(policies)
+        current = {policy.digest: (policy, Masking(policy)) for policy in policies}
         earlier = [(digest, loaded) for digest, loaded in self._loaded.items() if digest not in current]
         self._loaded = current | dict(earlier[:_MAX_EARLIER_POLICIES])
 
     def find(self, digest: str) -> LoadedPolicy:
         """Return the policy with a digest, or the first policy if it is no longer kept."""
         return self._loaded.get(digest) or next(iter(self._loaded.values()))
-
-
-def _by_digest(policies: Sequence[Policy]) -> dict[str, LoadedPolicy]:
-    return {policy.digest: (policy, Masking(policy)) for policy in policies}
