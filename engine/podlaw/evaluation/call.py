@@ -13,7 +13,7 @@ from podlaw.messages.requests.node_objects import NodeObjects
 from podlaw.messages.requests.request_builder import now
 from podlaw.v1 import policy_pb2 as pb
 
-if TYPE_CHECKING:
+if TYPE_CHECKING:  # a command that has no cache does not load it
     from podlaw.evaluation.caching.response_cache import ResponseCache
 
 
@@ -40,9 +40,10 @@ def evaluate(
     def evaluate_another(other: pb.EvaluateRequest) -> pb.EvaluateResponse:
         return evaluate(other, policy, is_cancelled, cache)
 
-    call = Call(message, policy, is_cancelled, silenced_rules, node_objects, evaluate_another)
+    recall = cache.response if cache else None
+    call = Call(message, policy, is_cancelled, silenced_rules, node_objects, evaluate_another, recall=recall)
     try:
-        response = answer_question(call, cache) if message.question else take_steps(call, cache)
+        response = answer_question(call) if message.question else take_steps(call)
     finally:
         if node_objects is not None:
             node_objects.give_back()

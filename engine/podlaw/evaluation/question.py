@@ -1,7 +1,6 @@
 """Answers a call that names one ``question`` of the rules. Its response has no outcome, and no report on the node."""
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from podlaw.analysis.handover import PlacedPod, for_question
 from podlaw.analysis.node_aliases import with_aliases
@@ -15,14 +14,11 @@ from podlaw.messages.responses.findings import name_objects
 from podlaw.messages.responses.verdict import write_verdict
 from podlaw.v1 import policy_pb2 as pb
 
-if TYPE_CHECKING:
-    from podlaw.evaluation.caching.response_cache import ResponseCache
 
-
-def answer_question(call: Call, cache: ResponseCache | None) -> pb.EvaluateResponse:
+def answer_question(call: Call) -> pb.EvaluateResponse:
     """Return the response to a call that names a question."""
     read_request(call)
-    response = run_or_recall(call, _run_rules, cache)
+    response = run_or_recall(call, _run_rules)
     name_objects(response, call.request.inputs, call.skipped)
     apply_doubts(checks.ABOUT_CLUSTER, call, response)
     return response

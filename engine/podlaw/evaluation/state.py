@@ -16,6 +16,8 @@ from podlaw.v1 import policy_pb2 as pb
 
 _EMPTY: Final = Request({})
 
+type RunRules = Callable[[Call], pb.EvaluateResponse]
+
 
 @dataclass(slots=True)
 class InjectorSigns:
@@ -54,6 +56,8 @@ class Call:
     node_objects: NodeObjects | None
     evaluate: Callable[[pb.EvaluateRequest], pb.EvaluateResponse]
     """Answers another request with the same rules and the same cache."""
+    recall: Callable[[Call, RunRules], pb.EvaluateResponse] | None = field(default=None, kw_only=True)
+    """Returns the result of the rules from the response cache, and runs them if it is not there."""
 
     # From step 1:
     request: Request = _EMPTY
@@ -65,7 +69,7 @@ class Call:
     unread: UnreadInput | None = None
 
     # Only while the rules run; step 5 may follow an answer from the cache:
-    run_rules: Callable[[Call], pb.EvaluateResponse] | None = None
+    run_rules: RunRules | None = None
     """Asks them about a variant of this call."""
     admission: Admission | None = None
     placed: PlacedPod | None = None

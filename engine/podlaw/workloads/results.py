@@ -9,7 +9,7 @@ from podlaw.manifests.decoding.read_error import ReadError
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
 from podlaw.messages.responses.findings import labelled
-from podlaw.messages.responses.fix_notes import fix_lines, own_changes
+from podlaw.messages.responses.fix_notes import fix_advice, own_changes
 from podlaw.messages.responses.notes import is_note
 from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
@@ -121,7 +121,7 @@ def input_results(documents: Documents) -> Iterator[Result]:
 def finding_text(answer: Answer, finding: pb.Finding) -> str:
     """Return what is wrong, and the fix."""
     changes = fix_text(answer, own_changes(finding, answer.findings))
-    return ". ".join((labelled(finding), *fix_lines(changes, [finding])))
+    return ". ".join((labelled(finding), *map(str, fix_advice(changes, [finding]))))
 
 
 def _error_notice(error: ReadError) -> Notice:

@@ -173,10 +173,8 @@ def _describe_cycles(forecast: PodForecast, own: OwnEviction | None) -> pb.Evict
         is_protected=cause.is_protected,
         is_assumed=cause.is_assumed,
         has_assumed_thresholds=forecast.has_assumed_thresholds,
+        to_reclaim=forecast.to_reclaim,
     )
-    for resource, amount in forecast.to_reclaim.items():
-        eviction.to_reclaim[resource] = amount
-
     if own is not None and own.is_in_first_cycle:
         eviction.first_cycle = pb.DECISION_YES
     elif forecast.first_cycle is not None:

@@ -1,9 +1,9 @@
 """Evaluates the object of an update request as a new one, for :mod:`.as_new`."""
 
-from collections.abc import Callable, Coroutine, Mapping, Sequence
+from collections.abc import Coroutine, Mapping, Sequence
+from copy import deepcopy
 from typing import Any, Final
 
-from podlaw.engine import Policy
 from podlaw.engine.syntax.outline import Hazard
 from podlaw.engine.verdict import UNDECIDED_RULE
 from podlaw.evaluation.state import Call
@@ -15,8 +15,6 @@ from podlaw.messages.requests.objects import encode_like, read
 from podlaw.messages.requests.request import OBJECTS
 from podlaw.v1 import policy_pb2 as pb
 
-_Ask = Callable[[pb.EvaluateRequest], pb.EvaluateResponse]
-
 _BEYOND_DECISION: Final = ("facets", "node", "advice", "orders", "trace")
 """The fields that ask for more than the decision about admission."""
 _OF_UPDATE: Final = ("operation", "subresource", "old_object", "check_as_new")
@@ -26,9 +24,9 @@ def check_as_new(call: Call, minor: str) -> tuple[list[pb.Finding], list[pb.Find
     """Return the objections and the warnings. ``minor`` is the Kubernetes version that has admitted the update."""
     update = _copy_without(call.message, (*_BEYOND_DECISION, "control_plane"))
     update.kubernetes, update.check_as_new = minor, False
-    check = _RequestCheck(update, call.policy, call.evaluate)
+    check = _RequestCheck(update, call)
 
-    old, new = check.read_old_object(), check.apply_update()
+    old, new = read(update.old_object, "old_object", check.kind, []), check.apply_update()
     if update.subresource == "status" and _labels_and_annotations(old) == _labels_and_annotations(new):
         return [], []  # only the status changes, which a new object does not have
 
@@ -45,13 +43,13 @@ def check_as_new(call: Call, minor: str) -> tuple[list[pb.Finding], list[pb.Find
 class _RequestCheck(HouseCheck):
     """Evaluates the versions of an object in the circumstances that the request for its update describes."""
 
-    def __init__(self, update: pb.EvaluateRequest, policy: Policy, ask: _Ask) -> None:
+    def __init__(self, update: pb.EvaluateRequest, call: Call) -> None:
         self._field = next(field for field in OBJECTS if update.HasField(field))
         _, kind = OBJECTS[self._field]
         super().__init__(kind, tracer=self)
         self._update = update
-        self._policy = policy
-        self._ask = ask
+        self._policy = call.policy
+        self._ask = call.evaluate
 
     async def send_all(self, requests: Sequence[pb.EvaluateRequest]) -> list[pb.EvaluateResponse]:
         return list(map(self._ask, requests))
@@ -59,10 +57,6 @@ class _RequestCheck(HouseCheck):
     async def look_up_hazards(self, findings: Sequence[str]) -> Mapping[str, Sequence[Hazard]]:
         hazards = self._policy.rules.hazards(self._update.kubernetes)
         return {name: hazards[name] for name in findings if name in hazards}
-
-    def read_old_object(self) -> Any:
-        """Return the object before the update."""
-        return read(self._update.old_object, self._field, self.kind, [])
 
     def apply_update(self) -> Any:
         """Return the object that the update would store. For example, a resize ignores new labels."""
@@ -104,8 +98,7 @@ def _labels_and_annotations(value: Any) -> list[Any]:
 
 
 def _copy_without(request: pb.EvaluateRequest, fields: Sequence[Any]) -> pb.EvaluateRequest:
-    copy = pb.EvaluateRequest()
-    copy.CopyFrom(request)
+    copy = deepcopy(request)
     for field in fields:
         copy.ClearField(field)
     return copy

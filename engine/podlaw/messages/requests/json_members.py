@@ -8,11 +8,7 @@ import msgspec
 
 
 class DuplicateKeyError(Exception):
-    """An object has a key twice."""
-
-    def __init__(self, key: str) -> None:
-        super().__init__(key)
-        self.key = key
+    """An object has a key twice. The text is that key."""
 
 
 class _Key:

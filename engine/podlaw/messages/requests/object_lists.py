@@ -35,7 +35,7 @@ def list_items(value: bytes | msgspec.Raw, kind: str) -> list[msgspec.Raw]:
         if listing.metadata is not None:
             read_members(members["metadata"])
     except DuplicateKeyError as error:
-        raise ValueError(f"has the duplicate key {error.key}: send it only once") from None
+        raise ValueError(f"has the duplicate key {error}: send it only once") from None
     except msgspec.ValidationError as error:
         raise ValueError(f"must be an array or a {kind}: {error}") from None
     if listing.kind not in ("List", kind):

@@ -4,7 +4,6 @@ The *form* of a ``KubernetesObject`` is ``manifest`` (YAML or JSON as bytes), ``
 typed protobuf message such as ``pod``.
 """
 
-from collections.abc import Callable
 from contextlib import suppress
 from functools import lru_cache
 from typing import Any, Final
@@ -52,17 +51,11 @@ def read_limit(sent: pb.KubernetesObject, path: str, kind: str, errors: list[Fie
 def _read_cached_limit(data: bytes, kind: str) -> Any:
     """Return a decoded object; None if it has errors, which the caller must report with their paths."""
     errors: list[FieldViolation] = []
-    value = _read_manifest(data, "", kind, errors, decode)
+    value = _read_manifest(data, "", kind, errors)
     return None if errors else value
 
 
-def read(
-    sent: pb.KubernetesObject,
-    path: str,
-    kind: str,
-    errors: list[FieldViolation],
-    decode: Callable[[bytes], Any] = decode,
-) -> Any:
+def read(sent: pb.KubernetesObject, path: str, kind: str, errors: list[FieldViolation]) -> Any:
     """Return the object as a JSON value, and add errors with the paths of their fields.
 
     ``kind`` is the required kind, "" for any. The value must not be changed.
@@ -74,7 +67,7 @@ def read(
             return {}
         case "manifest" | "text":
             data = sent.manifest if form == "manifest" else sent.text.encode()
-            return _read_manifest(data, path, kind, errors, decode)
+            return _read_manifest(data, path, kind, errors)
         case _ if _KINDS[form] != kind:
             errors.append(FieldViolation(path, f"is a {_KINDS[form]} instead of a {kind}", INVALID))
             return {}
@@ -82,12 +75,10 @@ def read(
             return typed.to_json(getattr(sent, form))
 
 
-def _read_manifest(
-    manifest: bytes, path: str, kind: str, errors: list[FieldViolation], decode: Callable[[bytes], Any]
-) -> Any:
+def _read_manifest(manifest: bytes, path: str, kind: str, errors: list[FieldViolation]) -> Any:
     """Decode YAML or JSON, and check its ``kind`` and ``apiVersion`` if it has them."""
     try:
-        value = _decode_any_depth(manifest, decode)
+        value = _decode_any_depth(manifest)
     except ManifestError as error:
         errors.append(FieldViolation(path, str(error), error.reason))
         return {}
@@ -110,7 +101,7 @@ def _read_manifest(
     return value
 
 
-def _decode_any_depth(manifest: bytes, decode: Callable[[bytes], Any]) -> Any:
+def _decode_any_depth(manifest: bytes) -> Any:
     """Decode a manifest. A Kubernetes object in JSON can be nested to any depth, as a cluster can have stored it."""
     try:
         return decode(manifest)

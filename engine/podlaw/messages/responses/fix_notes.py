@@ -111,11 +111,6 @@ def is_risky(findings: Iterable[pb.Finding]) -> bool:
     return any(RISK in finding.explanation.more for finding in findings)
 
 
-def fix_lines(changes: str, findings: Iterable[pb.Finding]) -> list[str]:
-    """Return the advice as it is shown, given the text of the changes."""
-    return list(map(str, fix_advice(changes, findings)))
-
-
 def fix_advice(changes: str, findings: Iterable[pb.Finding]) -> list[AdviceLine]:
     """Return the lines of advice, given the text of the changes. Only a harmless step is labelled "Fix"."""
     notes = {key: text for finding in findings for key, text in finding.explanation.more.items()}
