@@ -9,7 +9,7 @@ from podlaw.authoring.hints.enforcement_points import enforcement_lines
 from podlaw.authoring.hints.status_reads import status_hints
 from podlaw.engine import Policy, Request
 from podlaw.engine.syntax.rule_files import rule_files
-from podlaw.server import contents
+from podlaw.server import reloader
 from podlaw.server.policy_versions import Version, contents_of
 from tests import builders
 from tests.authoring.range_selector import MANIFEST
@@ -55,8 +55,8 @@ def test_needing_another_object_fails_the_check_and_is_a_warning_elsewhere(podla
     assert f"warning: {message}" in listed.err
 
     events = {}
-    monkeypatch.setattr(contents, "log_event", lambda name, level, **fields: events.update({(name, level): fields}))
-    contents.log_losses([contents_of(folder, Version(rule_files(folder), Policy.load(folder)))], [])
+    monkeypatch.setattr(reloader, "log_event", lambda name, level, **fields: events.update({(name, level): fields}))
+    reloader.log_losses([contents_of(folder, Version(rule_files(folder), Policy.load(folder)))], [])
     assert message in events["rules switched off", logging.WARNING]["message"]
 
 

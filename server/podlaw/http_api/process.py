@@ -15,11 +15,12 @@ import uvicorn
 from starlette.applications import Starlette
 from starlette.middleware import Middleware
 from starlette.middleware.trustedhost import TrustedHostMiddleware
-from starlette.routing import BaseRoute, Mount
+from starlette.requests import Request
+from starlette.responses import PlainTextResponse
+from starlette.routing import BaseRoute, Mount, Route
 
 from podlaw.http_api.connection import IDLE_SECONDS, MAX_CONNECTIONS, Connection
 from podlaw.http_api.gatekeeper import gatekeeper_route
-from podlaw.http_api.health import health_routes
 from podlaw.http_api.metrics import Metrics
 from podlaw.http_api.policy import PATH, PolicyApplication
 from podlaw.server.jobs import METHODS, places_of
@@ -37,6 +38,20 @@ def policy_routes(server: Server, further_methods: Iterable[str] = ()) -> tuple[
     """Return the routes of the same calls as over gRPC, and of further ones that the server's workers know."""
     application = PolicyApplication(server.calls, (*METHODS, *further_methods))
     return (Mount(PATH, application), gatekeeper_route(server.calls))
+
+
+def _health_routes(server: Server) -> tuple[BaseRoute, ...]:
+    """Return the probes: ``/healthz`` answers while the server runs; ``/readyz`` is the health as in gRPC."""
+
+    async def healthz(_: Request) -> PlainTextResponse:
+        return PlainTextResponse("ok\n")
+
+    async def readyz(_: Request) -> PlainTextResponse:
+        if await server.is_ready():
+            return PlainTextResponse("ok\n")
+        return PlainTextResponse("the server is loading, stopping or cut off from the cluster\n", 503)
+
+    return Route("/healthz", healthz), Route("/readyz", readyz)
 
 
 class Web:
@@ -63,7 +78,7 @@ class Web:
         """Listen, and return the URL; raise :class:`ListenError`. While ``closes_idle``, no idle connection is kept."""
         listening = _listen(self._address)
         _log_warnings()
-        routes = (*self._routes(server), *health_routes(server), *self.metrics.routes(server))
+        routes = (*self._routes(server), *_health_routes(server), *self.metrics.routes(server))
         application = Starlette(routes=routes, middleware=(self._hosts,))
         server.transports.append(_Uvicorn(application, listening, self._tls, closes_idle))
 

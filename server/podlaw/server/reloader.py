@@ -12,9 +12,8 @@ from collections.abc import Callable, Sequence
 from typing import Final
 
 from podlaw.engine import PolicyError
-from podlaw.server.contents import log_losses
 from podlaw.server.dispatcher import Dispatcher
-from podlaw.server.jobs import LoadRequest
+from podlaw.server.jobs import Contents, LoadRequest
 from podlaw.server.log import log_event
 from podlaw.server.rule_watcher import RuleWatcher
 from podlaw.server.worker_handles import LoaderProcess, RulesLostError
@@ -117,3 +116,20 @@ class Reloader:
         self.reloads[False] += 1
         self.load_error = error
         log_event("rules not loaded", logging.ERROR, message=str(error))
+
+
+def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
+    """Warn about unparsed files, simulations, and rules that are off or gone.
+
+    ``now`` has the folders just loaded; ``before`` has those of the previous load.
+    """
+    earlier_rule_sets = {contents.folder: contents.rule_sets for contents in before}
+    for contents in now:
+        if contents.simulations:
+            log_event("simulation", logging.WARNING, folder=contents.folder, changes=", ".join(contents.simulations))
+        for event, messages in contents.warnings.items():
+            for message in messages:
+                log_event(event, logging.WARNING, message=message)
+
+        if removed := earlier_rule_sets.get(contents.folder, frozenset()) - contents.rule_sets:
+            log_event("rule sets removed", logging.WARNING, folder=contents.folder, ruleSets=", ".join(sorted(removed)))

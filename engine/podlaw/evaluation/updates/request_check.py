@@ -1,23 +1,34 @@
-"""Evaluates the object of an update request as a new one, for :mod:`.as_new`."""
+"""Evaluates the object of an update request as a new one, for :mod:`.as_new`.
+
+The webhook knows all that the rules read. A caller of the service can leave some of it out, such as the Namespace. So
+the check may miss a violation, which leaves the update "not checked".
+"""
 
 from collections.abc import Coroutine, Mapping, Sequence
 from copy import deepcopy
+from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.engine.syntax.outline import Hazard
 from podlaw.engine.verdict import UNDECIDED_RULE
+from podlaw.evaluation.doubts.lost_reads import LOST_FIELD
 from podlaw.evaluation.state import Call
-from podlaw.evaluation.updates.house_check import HouseCheck
-from podlaw.evaluation.updates.missed_violations import find_doubts, mark_not_checked
-from podlaw.evaluation.updates.violations import house_findings
+from podlaw.evaluation.updates.house_check import HouseCheck, find_doubt
+from podlaw.evaluation.updates.violations import Revision, house_findings
 from podlaw.manifests.json_path import at
+from podlaw.manifests.units.state import NOT_CHECKED
 from podlaw.messages.requests.objects import encode_like, read
-from podlaw.messages.requests.request import OBJECTS
+from podlaw.messages.requests.request import OBJECTS, engine_request
+from podlaw.messages.responses.findings import finding_message
+from podlaw.messages.responses.outcome import CAUSE, rejections_among, warning_message
+from podlaw.messages.responses.undecided import is_about_unreadable_field
 from podlaw.v1 import policy_pb2 as pb
 
 _BEYOND_DECISION: Final = ("facets", "node", "advice", "orders", "trace")
 """The fields that ask for more than the decision about admission."""
 _OF_UPDATE: Final = ("operation", "subresource", "old_object", "check_as_new")
+
+_MISSING_INPUTS: Final = "missingInputs"
 
 
 def check_as_new(call: Call, minor: str) -> tuple[list[pb.Finding], list[pb.Finding]]:
@@ -36,8 +47,8 @@ def check_as_new(call: Call, minor: str) -> tuple[list[pb.Finding], list[pb.Find
     if result.regressions:
         return [regression.finding for regression in result.regressions], warnings
     if result.undecided:
-        return [mark_not_checked(finding) for finding in result.undecided], warnings
-    return find_doubts(after, check.kind, call), warnings
+        return [_mark_not_checked(finding) for finding in result.undecided], warnings
+    return _find_doubts(after, check.kind, call), warnings
 
 
 class _RequestCheck(HouseCheck):
@@ -91,6 +102,61 @@ class _RequestCheck(HouseCheck):
 
     def _may_get_house_values(self, _: Any) -> bool:
         return not self._update.without_house_values
+
+
+def _find_doubts(after: Revision, kind: str, call: Call) -> list[pb.Finding]:
+    """Return the reasons to doubt the verdict on a changed object, in which no new violation was found."""
+    findings = [finding for finding in after.verdict.findings if not _is_about_missing_input(finding)]
+    if doubts := [_mark_not_checked(finding) for finding in findings if _casts_doubt_on_update(finding)]:
+        return doubts
+    if doubt := find_doubt(pb.Verdict(findings=findings, findings_left_out=after.verdict.findings_left_out)):
+        return [warning_message(NOT_CHECKED, f"the {kind} cannot be checked against the house rules: {doubt.text}")]
+    if missing_input := _find_missing_input(after, call):
+        return [missing_input]
+    return []
+
+
+def _mark_not_checked(finding: pb.Finding) -> pb.Finding:
+    """Give a finding the name that decides the outcome. Beside an old violation, it has another one."""
+    finding.name = NOT_CHECKED
+    return finding
+
+
+def _casts_doubt_on_update(finding: pb.Finding) -> bool:
+    # What a cluster could do to a new object, such as injecting a sidecar, does not concern an update.
+    if CAUSE in finding.explanation.more or is_about_unreadable_field(finding):
+        return False
+    return finding.name in (NOT_CHECKED, LOST_FIELD)
+
+
+def _find_missing_input(after: Revision, call: Call) -> pb.Finding | None:
+    """Return why a stored object is not checked without some input; None if the rules need no further one.
+
+    Its verdict does not tell. That of a rejected object names no missing input, and that of a new Pod asks for the
+    classes that have yet to set its overhead and its priority. So the object is evaluated again without both.
+    """
+    findings = after.verdict.findings
+    old_violations = tuple(finding.name for finding in rejections_among(findings))
+    if not old_violations and not any(map(_is_about_missing_input, findings)):
+        return None
+
+    request = engine_request(after.request, call.policy)
+    request = replace(request, silenced_rules=old_violations, has_class_values=True)
+    known = {finding.summary for finding in findings}
+    for finding in call.policy.evaluate(request, call.is_cancelled).findings:
+        names = finding.explanation.get(_MISSING_INPUTS)
+        if names and old_violations:  # the finding could blame one of them
+            text = f"the request has no {names}, which a rule for new objects needs: add that to the request"
+            return warning_message(NOT_CHECKED, text)
+        if names:
+            return finding_message(finding)
+        if finding.name == NOT_CHECKED and finding.summary not in known:  # a stand-in led to an unreadable field
+            return finding_message(finding)
+    return None
+
+
+def _is_about_missing_input(finding: pb.Finding) -> bool:
+    return finding.name == NOT_CHECKED and _MISSING_INPUTS in finding.explanation.more
 
 
 def _labels_and_annotations(value: Any) -> list[Any]:
