@@ -1,6 +1,6 @@
 """Converts the state of a node in a request to JSON values, by the names of the policy's inputs."""
 
-from collections.abc import Callable, Collection, Container
+from collections.abc import Collection, Container
 from functools import partial
 from typing import Any, Final
 
@@ -28,11 +28,7 @@ _CONFIGURATION_PREFIX: Final = b"C"
 
 
 def node_inputs(
-    state: pb.NodeState,
-    remembered: Collection[str],
-    errors: list[FieldViolation],
-    kept: NodeObjects | None = None,
-    pod: Any = None,
+    state: pb.NodeState, remembered: Collection[str], errors: list[FieldViolation], kept: NodeObjects, pod: Any
 ) -> dict[str, Any]:
     """Return the inputs in the state, and add errors with the paths of their fields.
 
@@ -72,13 +68,13 @@ def _read_options(state: pb.NodeState) -> dict[str, Any]:
     return inputs
 
 
-def _read_objects(state: pb.NodeState, errors: list[FieldViolation], cache: NodeObjects | None) -> dict[str, Any]:
+def _read_objects(state: pb.NodeState, errors: list[FieldViolation], cache: NodeObjects) -> dict[str, Any]:
     """Return the Node, its Pods, and the documents of its kubelet."""
     inputs: dict[str, Any] = {}
     if state.HasField("node"):
         key = _NODE_PREFIX + state.node.SerializeToString()
         read_node = partial(read, state.node, "node.node", "Node", errors)
-        inputs["node"] = _get_or_read(key, read_node, errors, cache)
+        inputs["node"] = cache.get_shared(key, read_node, errors)
 
     if len(state.pods) > MAX_PODS:
         errors.append(FieldViolation("node.pods", f"has {len(state.pods)} Pods; the maximum is {MAX_PODS}", TOO_MANY))
@@ -88,33 +84,21 @@ def _read_objects(state: pb.NodeState, errors: list[FieldViolation], cache: Node
     # A summary is too short-lived for the cache. Only the questions of this call share what they derive from it.
     for name, text in (("summary", state.summary), ("summaryAfterReclaim", state.summary_after_reclaim)):
         if text:
-            summary = _read_document(text, f"node.{name}", errors, SUMMARY)
-            inputs[name] = CachedObject(summary) if cache else summary
+            inputs[name] = CachedObject(_read_document(text, f"node.{name}", errors, SUMMARY))
 
     if text := state.kubelet_config:
         key = _CONFIGURATION_PREFIX + text.encode()
-        inputs["kubeletConfig"] = _get_or_read(key, partial(_read_configuration, text, errors), errors, cache)
+        inputs["kubeletConfig"] = cache.get_shared(key, partial(_read_configuration, text, errors), errors)
     return inputs
 
 
-def _get_or_read(
-    key: bytes, read_object: Callable[[], Any], errors: list[FieldViolation], cache: NodeObjects | None
-) -> Any:
-    """Return one object from the cache, or read it if it is not there."""
-    if cache is None:
-        return read_object()
-    return cache.get_shared(key, read_object, errors)
-
-
-def _read_pods(state: pb.NodeState, errors: list[FieldViolation], cache: NodeObjects | None) -> list[Any]:
+def _read_pods(state: pb.NodeState, errors: list[FieldViolation], cache: NodeObjects) -> list[Any]:
     """Return the Pods on the node, decoding only those that are not cached."""
     pods = state.pods[:]  # a slice is faster to loop over
 
     def read_pod_at(index: int) -> Any:
         return _read_pod(pods[index], f"node.pods[{index}]", errors)
 
-    if cache is None:
-        return [read_pod_at(index) for index in range(len(pods))]
     keys = [_POD_PREFIX + pod.SerializeToString() for pod in pods]
     return cache.get(keys, read_pod_at, errors)
 
