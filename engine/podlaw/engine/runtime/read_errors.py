@@ -43,7 +43,7 @@ class ReadErrors(msgspec.Struct):
     key_positions: dict[Steps, dict[str, int]] = msgspec.field(default_factory=dict)
     """The position of each key of a JSON object, by the object's path in the request."""
     oversized: tuple[OversizedField, ...] = ()
-    steps: dict[FactRecord, Steps] | None = None
+    steps: dict[FactRecord, Steps] = msgspec.field(default_factory=dict)
     """The steps to each fact within its object, once one is read field by field."""
     variables: tuple[VariableText, ...] = ()
     """The variables that take the place of a built-in field that is no text. Such a field stays empty."""
@@ -64,15 +64,13 @@ class ReadErrors(msgspec.Struct):
         """Record a value of the wrong type, or one that is too large."""
         self.invalid[FieldViolation(path, f"must be {expected}", reason)] = None
 
-    def too_many(self, record: FactRecord, field_steps: Steps | str, expected: str) -> None:
+    def too_many(self, record: FactRecord, field_steps: Steps, expected: str) -> None:
         """Record a list or map with too many entries."""
         path = format_steps(field_steps)
         violation = FieldViolation(f"{record.root}.{record.at((path,))}", f"must be {expected}", "TOO_MANY")
         self.oversized += (OversizedField(record.kind, path, violation),)
 
-    def refuse(
-        self, record: FactRecord, field_steps: Steps | str, key: str | None, message: str, shown: str = ""
-    ) -> None:
+    def refuse(self, record: FactRecord, field_steps: Steps, key: str | None, message: str, shown: str = "") -> None:
         """Record a quantity that Kubernetes rejects: a denial for some inputs, an invalid request for others.
 
         ``message`` is that of Kubernetes, and ``shown`` replaces it for people.
@@ -83,21 +81,11 @@ class ReadErrors(msgspec.Struct):
             self.invalid[FieldViolation(f"{record.root}.{path}", problem)] = None
             return
 
-        steps = self.steps_to(record) + ((field_steps,) if isinstance(field_steps, str) else field_steps)
+        steps = self.steps.get(record, ()) + field_steps
         if key is not None:
             steps += (key,)
         position = self._locate_in_text(record, steps)
         self.refused.append(RefusedQuantity(position, self.refused_stage, path, message, f"{path} {problem}"))
-
-    def steps_to(self, record: FactRecord) -> Steps:
-        """Return the steps to a fact within its object."""
-        return self.steps.get(record, ()) if self.steps else ()
-
-    def record_steps(self, record: FactRecord, steps: Steps) -> None:
-        """Record where a fact is within its object."""
-        if self.steps is None:
-            self.steps = {}
-        self.steps[record] = steps
 
     def _locate_in_text(self, record: FactRecord, steps: Steps) -> list[int]:
         """Return the position of a value on each level of its object: sorting by it gives the order of the text."""

@@ -89,7 +89,7 @@ class Restorer:
 def _write_amounts(owner: FactRecord, field: Field, value: Any, result: Json) -> Json:
     """Write a resource list or a single quantity."""
     old = look_up(result, field.path)
-    if field.is_own and has_unchanged_amounts(owner, field, old):
+    if field.is_own and old is not None and has_unchanged_amounts(owner, field, old):
         return result  # 8000 stays 8000
     if isinstance(value, dict):
         new = {name: amount.text for name, amount in value.items()}

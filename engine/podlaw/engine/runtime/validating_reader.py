@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 
 from podlaw.engine.runtime.facts import FactRecord, Steps, TopLevelObject, format_steps
 from podlaw.engine.runtime.field_readers import (
+    MAX_ENTRIES,
     FieldReader,
     absent_value,
     field_reader,
@@ -22,9 +23,6 @@ from podlaw.engine.runtime.read_errors import ReadErrors
 from podlaw.engine.syntax.facts import FactSchema, Field
 from podlaw.engine.values.functions import Memo
 from podlaw.engine.values.minors import covers
-
-MAX_ITEMS = 10_000
-"""The most objects that a list may contain."""
 
 _NO_KEY = "\0"
 """No object has this key: a field that Kubernetes does not read yet is absent."""
@@ -50,8 +48,6 @@ class _FieldPlan(NamedTuple):
     declared: Field
     read: FieldReader
     is_read_if_absent: bool
-    present_if_only: tuple[str, ...]
-    """If the object has only these keys, the absent field counts as an empty object."""
 
 
 class ValidatingReader:
@@ -73,7 +69,7 @@ class ValidatingReader:
 
         top = location.top or TopLevelObject(kind, value)
         record = self._classes[kind](location.root, location.path, location.position, value, top)
-        errors.record_steps(record, location.steps)
+        errors.steps[record] = location.steps
         for field in self._plans[kind]:
             if field.declared.is_own:
                 read_own_field(record, field.declared, errors, partial(_read_field, record, field))
@@ -103,7 +99,6 @@ class ValidatingReader:
             declared=declared,
             read=read,
             is_read_if_absent=is_always_read(declared),
-            present_if_only=declared.present_if_only,
         )
 
     def _make_reader(self, declared: Field) -> FieldReader:
@@ -119,7 +114,7 @@ class ValidatingReader:
         if value is None:
             value = {}  # a fact that is not optional exists even without its object
         path = owner.at((format_steps(steps),))
-        location = FactLocation(owner.root, path, top=owner.top, steps=errors.steps_to(owner) + steps)
+        location = FactLocation(owner.root, path, top=owner.top, steps=errors.steps[owner] + steps)
         return self.read(kind, value, location, errors)
 
     def _read_nested_list(
@@ -132,7 +127,7 @@ class ValidatingReader:
         if requirement := check_length(value):
             errors.too_many(owner, steps, requirement)
 
-        steps_to_list = errors.steps_to(owner) + steps
+        steps_to_list = errors.steps[owner] + steps
         records = []
         for index, item in enumerate(value):
             location = FactLocation(owner.root, f"{path}[{index}]", index, owner.top, (*steps_to_list, index))
@@ -154,7 +149,7 @@ def _make_dropping_reader(read: FieldReader, declared: Field) -> FieldReader:
 
 def _read_field(record: FactRecord, field: _FieldPlan, errors: ReadErrors) -> None:
     content = record.source.get(field.first_step)
-    if content is None and field.present_if_only and has_only(record.source, field.present_if_only):
+    if content is None and field.declared.present_if_only and has_only(record.source, field.declared.present_if_only):
         content = {}
     if content is not None and field.further_steps:
         content = _follow_path(content, field, record, errors)
@@ -178,6 +173,6 @@ def _follow_path(content: Any, field: _FieldPlan, record: FactRecord, errors: Re
 
 def check_length(value: Sequence[Any]) -> str:
     """Return what a list must be if it has too many objects, else ""."""
-    if len(value) > MAX_ITEMS:
-        return f"a list of at most {MAX_ITEMS} objects, not {len(value)}"
+    if len(value) > MAX_ENTRIES:
+        return f"a list of at most {MAX_ENTRIES} objects, not {len(value)}"
     return ""
