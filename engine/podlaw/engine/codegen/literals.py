@@ -28,8 +28,6 @@ def literal(value: Any) -> str:
     if isinstance(value, frozenset):
         elements = tuple(sorted(value))  # the order of a set differs between runs
         return f"frozenset({literal(elements)})"
-    if type(value).__name__ == "_Regexp":  # the class is private to re2
-        return f"pattern({value.pattern!r})"
     return repr(value)
 
 

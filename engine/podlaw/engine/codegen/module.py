@@ -3,7 +3,7 @@
 Generated code never contains the text of a rule. It uses these names instead:
 
     e                 the environment of the request
-    k1, p1, table1    a constant, a compiled pattern, the rows of a table
+    k1, table1        a constant, the rows of a table
     d1, m1            the function of definition 1, or its memo
     part1             a helper function, usually with a loop
     v1                a variable of a rule or definition; the checker calls this name its *slot*
@@ -88,12 +88,6 @@ class GeneratedModule:
             self._constants[key] = name
             self.namespace[name] = value
         return self._constants[key]
-
-    def add_pattern(self, compiled: object) -> str:
-        """Add a compiled pattern, and return its name."""
-        name = f"p{len(self.namespace)}"
-        self.namespace[name] = compiled
-        return name
 
     def add_table(self, table_name: str) -> str:
         """Add the dictionary with the rows of a table, and return its name."""

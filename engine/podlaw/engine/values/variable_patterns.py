@@ -11,9 +11,9 @@ A pattern with rare syntax, or with too many states, has no result.
 import re
 from collections.abc import Iterator
 from functools import lru_cache
-from typing import Any, Final, NamedTuple
+from typing import Final, NamedTuple
 
-from podlaw.engine.values.functions import matches, pattern
+from podlaw.engine.values.functions import matches
 
 _MAX_STEPS: Final = 200_000
 _LEADING_FLAGS: Final = re.compile(r"(?:\(\?[is]+\))?")
@@ -31,7 +31,7 @@ _COUNTS: Final = {"*": (0, None), "+": (1, None), "?": (0, 1)}
 
 
 class _Character(NamedTuple):
-    compiled: Any
+    pattern: str
 
 
 class _Position(NamedTuple):
@@ -111,13 +111,13 @@ class _Matcher:
             elif token["repeat"]:
                 parts.append(_Repeat(parts.pop(), *_read_counts(token)))
             else:
-                parts.append(self._characters.setdefault(token[0], _Character(pattern(self._flags + token[0]))))
+                parts.append(self._characters.setdefault(token[0], _Character(self._flags + token[0])))
         return _Group(tuple(map(tuple, alternatives)))
 
     def _pass_variable(self, states: set[_State]) -> set[_State]:
         """Return the states after any text. Of the characters that the pattern treats alike, one is enough."""
         samples = {
-            (_classify(sample), *(matches(sample, part.compiled) for part in self._characters.values())): sample
+            (_classify(sample), *(matches(sample, part.pattern) for part in self._characters.values())): sample
             for sample in _ALPHABET
         }
         reached = set(states)
@@ -133,7 +133,7 @@ class _Matcher:
         rests = frozenset(
             rest[1:]
             for rest in self._expand(state, character)
-            if rest and isinstance(rest[0], _Character) and matches(character, rest[0].compiled)
+            if rest and isinstance(rest[0], _Character) and matches(character, rest[0].pattern)
         )
         return _State(rests, _classify(character))
 
