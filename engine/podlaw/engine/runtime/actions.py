@@ -45,12 +45,10 @@ class Action(Record, frozen=True):
     """For a finding, Kubernetes' type of the field error."""
     field: str = ""
     """The field in which an amount is set or removed."""
-    note: tuple[str, str] | None = None
-    """For a new fact, the name of the list that it joins, and its kind."""
     keep: str = ""
     """For `conclude`, which of several values stays: the ``first``, the ``last`` or ``each``."""
     into: str = ""
-    """For `rank` and `choose`, the name of the result."""
+    """For `rank` and `choose`, the name of the result. For a new fact, that of the list that it joins."""
     ties: str = ""
     """For `rank`, the conclusion that lists the facts with equal sort keys."""
     missing_inputs: tuple[str, ...] = ()

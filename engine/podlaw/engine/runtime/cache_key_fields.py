@@ -3,8 +3,6 @@
 from collections.abc import Callable, Mapping
 from typing import Any, Literal
 
-import msgspec
-
 from podlaw.engine.runtime.context import Environment
 from podlaw.engine.values.records import Record
 
@@ -36,9 +34,9 @@ class CacheKeyFields(Record, frozen=True):
     """For each input that is a text, such as the time, the function that tests it."""
     names: Mapping[str, tuple[tuple[str, ...], TextTests]]
     """For each input that is an object with a name, the path of the name and the function that tests it."""
-    decisive: Mapping[Source, tuple[DecisiveUse, ...]] = msgspec.field(default_factory=dict)
+    decisive: Mapping[Source, tuple[DecisiveUse, ...]]
     """For each field that is a name, the uses that do more than show it."""
-    unused_without: Mapping[str, frozenset[Source]] = msgspec.field(default_factory=dict)
+    unused_without: Mapping[str, frozenset[Source]]
     """For each input, the fields that no rule uses without it."""
-    untested_texts: Mapping[Source, TextUse] = msgspec.field(default_factory=dict)
+    untested_texts: Mapping[Source, TextUse]
     """The texts whose spelling decides nothing without a node."""

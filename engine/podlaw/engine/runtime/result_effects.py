@@ -11,6 +11,7 @@ from podlaw.engine.runtime.actions import Action, CaseRun, Facts
 from podlaw.engine.runtime.conclusions import written
 from podlaw.engine.runtime.effects import Effects, titled
 from podlaw.engine.runtime.facts import FactRecord
+from podlaw.engine.syntax.types import innermost
 from podlaw.engine.values.functions import shown
 from podlaw.engine.values.rankings import Ranking
 
@@ -58,11 +59,8 @@ def note(effects: Effects, run: CaseRun, facts: Facts) -> None:
 
 def add_note(effects: Effects, action: Action, fact: FactRecord) -> None:
     """Append a new fact to the notes that a case names."""
-    if action.note is None:
-        return
-    name, _kind = action.note
     effects.changed = True
-    notes = effects.environment.notes[name]
+    notes = effects.environment.notes[action.into]
     fact.position = len(notes)
     notes.append(fact)
 
@@ -73,11 +71,11 @@ def remember(effects: Effects, run: CaseRun, facts: Facts) -> None:
     The fact lasts only until that evaluation, unless a rule remembers it again.
     """
     fields, comparisons = run.compute(effects.environment, facts)
-    if run.action.note is not None:
-        name, kind = run.action.note
-        effects.changed = True
-        memories = effects.environment.conclusions.setdefault(name, [])
-        memories.append(written(effects.fact_schema.kinds[kind], fields))
+    name = run.action.into
+    kind = innermost(effects.fact_schema.memories[name].type)
+    effects.changed = True
+    memories = effects.environment.conclusions.setdefault(name, [])
+    memories.append(written(effects.fact_schema.kinds[kind.name], fields))
     if effects.tracing:
         effects.record_firing(run.action, facts, comparisons)
 

@@ -165,7 +165,8 @@ class IsolatedRule(Record, frozen=True):
             if action.kind in SETTING_EFFECTS and isinstance(new.cause, VariableText):
                 if effects.applies_undecided and self._apply_if_known(effects, run, facts):
                     return
-                effects.undecided_targets += ((action.reference.finding, self._find_owner(effects, run, facts)),)
+                owner, _key = self._find_owner_and_key(effects, run, facts)
+                effects.undecided_targets += ((action.reference.finding, owner),)
             is_known = any(case.action is action and case.root == new.root for case in effects.undecided_cases)
             if not is_known:  # one row for each object is enough to name the cause
                 effects.undecided_cases += (new,)
@@ -178,13 +179,13 @@ class IsolatedRule(Record, frozen=True):
                 return True
         return False
 
-    def _find_owner(self, effects: Effects, run: CaseRun, facts: Facts) -> FactRecord | None:
-        """Return the fact that a case would change; None if that is unknown."""
+    def _find_owner_and_key(self, effects: Effects, run: CaseRun, facts: Facts) -> tuple[FactRecord | None, str | None]:
+        """Return the fact that a case would change, and the key in its resource list; no fact if that is unknown."""
         try:
-            owner: FactRecord | None = next(iter(self.targets[run.action.reference.case](effects.environment, facts)))
+            owner, *keys = self.targets[run.action.reference.case](effects.environment, facts)
         except UNKNOWN_RESULT:
-            return None
-        return owner
+            return None, None
+        return owner, keys[0] if keys else None
 
     def _may_set_value(self, effects: Effects, run: CaseRun, facts: Facts) -> bool:
         """Whether a case would change its target. A default does not if the target has a value already."""
@@ -193,14 +194,8 @@ class IsolatedRule(Record, frozen=True):
             return False
         if action.kind not in ("fill", "copy") or action.within:
             return True
-        try:
-            target, *keys = self.targets[action.reference.case](effects.environment, facts)
-        except UNKNOWN_RESULT:
-            return True
-        if target is None:
-            return True
-        key = keys[0] if keys else None
-        return find_target(effects, action, target, key).get() is None
+        owner, key = self._find_owner_and_key(effects, run, facts)
+        return owner is None or find_target(effects, action, owner, key).get() is None
 
 
 def _merge_matches(runs: list[list[_Match]], unknown_row: UnknownText) -> Iterator[_Match]:

@@ -80,7 +80,7 @@ class _ObservingWriter(FunctionWriter):
         key = self.code.constant(RuleKey(rule.rule_set.name, rule.rule.name, rule.rule.place.line))
         line = self.writer.line
         line(0, f"def {name}(e):")
-        line(1, f"if not {self.code.constant(rule.shape.inputs)}.isdisjoint(e.absent): return")
+        line(1, f"if not {self.code.constant(rule.shape.inputs)}.issubset(e.present()): return")
 
         line(1, "for _ in (0,):")  # so that `continue` also works in a rule without loops
         depth = 2

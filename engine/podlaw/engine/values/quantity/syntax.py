@@ -27,15 +27,11 @@ _EXPONENT: Final = re.compile(r"[eE]([+-]?+)0*+([0-9]*+)(?<=[0-9])")
 
 
 class QuantityError(ValueError):
-    """A text is no quantity; `message` is exactly that of Kubernetes."""
-
-    def __init__(self, message: str) -> None:
-        super().__init__(message)
-        self.message = message
+    """A text is no quantity; the message is exactly that of Kubernetes."""
 
 
 class QuantityTooLarge(QuantityError):
-    """A text that Kubernetes may accept would take too much work here; `message` is our own."""
+    """A text that Kubernetes may accept would take too much work here; the message is our own."""
 
 
 class Notation(enum.Enum):
