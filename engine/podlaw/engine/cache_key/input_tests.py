@@ -46,7 +46,7 @@ def write_input_tests(
     for name, declared in schema.inputs.items():
         function = f"asked_{name}"
         if declared.type == TEXT:
-            write_tests(writer, function, uses.find_tests(("input", name), can_be_shown=False))
+            write_tests(writer, function, uses.find_tests(("input", name), can_be_shown=False), needs={})
             texts += f"{name!r}: {function}, "
         elif declared.type.kind and declared.type.name not in output_kinds:
             field = _find_replaceable_name(schema.kinds[declared.type.name])
@@ -58,9 +58,7 @@ def write_input_tests(
     return InputTests(texts="{" + texts + "}", names="{" + names + "}")
 
 
-def write_tests(
-    writer: FunctionWriter, name: str, terms: Iterable[Term], needs: Mapping[str, frozenset[str]] | None = None
-) -> None:
+def write_tests(writer: FunctionWriter, name: str, terms: Iterable[Term], needs: Mapping[str, frozenset[str]]) -> None:
     """Write a function that takes a text, and returns the result of each test in ``terms`` for it.
 
     ``needs`` lists, by the identity of a test, the inputs that all rules with this test read. If a request lacks one of
@@ -77,7 +75,7 @@ def write_tests(
 
 def _format_test_of_argument(writer: FunctionWriter, test: Term) -> str:
     """Return the code of a test, with the argument ``t0`` where the rule reads the text, as in ``pod.name``."""
-    reads_of_text = find_leaves(test, writer.depends_on_values) or [test.identity()]  # or the test is the text itself
+    reads_of_text = find_leaves(test, writer.definitions.is_pure) or [test.identity()]  # or the test is the text itself
     return replace(writer.code, computed=dict.fromkeys(reads_of_text, "t0")).of(test)
 
 

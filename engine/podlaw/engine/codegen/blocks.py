@@ -11,7 +11,7 @@ same lines, which :class:`CodeBlock` merges.
 """
 
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 
 from podlaw.engine.checker.checked_rules import CheckedBinding
 from podlaw.engine.checker.scope import known_present
@@ -21,20 +21,15 @@ from podlaw.engine.codegen.expressions import ExpressionCode
 from podlaw.engine.codegen.writer import CodeBlock, Writer
 
 
+@dataclass
 class BlockWriter:
-    """Writes into one block. Opening a `for` or an `if` returns another writer, for its body."""
+    """Writes into one block, at first a function's body. Opening a `for` or `if` returns the writer for its body."""
 
-    def __init__(self, block: CodeBlock, generator: ExpressionCode, local_names: dict[str, str]) -> None:
-        self.block = block
-        self.generator = generator
-        """Generates expressions with the variables that this block knows."""
-        self._local_names = local_names
-        """The local variables of the whole function, by what they hold."""
-
-    @classmethod
-    def for_function(cls, generator: ExpressionCode) -> BlockWriter:
-        """Return a writer for the empty body of a function."""
-        return cls(CodeBlock(), generator, local_names={})
+    generator: ExpressionCode
+    """Generates expressions with the variables that this block knows."""
+    block: CodeBlock = field(default_factory=CodeBlock)
+    local_names: dict[str, str] = field(default_factory=dict)
+    """The local variables of the whole function, by what they hold."""
 
     def add_statement(self, statement: str) -> None:
         """Add a statement, which may have several lines, unless the block has an equal one."""
@@ -56,7 +51,7 @@ class BlockWriter:
     def with_inputs(self, names: Iterable[str]) -> BlockWriter:
         """Assign inputs to variables, and return a writer for the same block that uses them."""
         inputs = {name: self.assign(self.generator.input(name)) for name in names}
-        return BlockWriter(self.block, replace(self.generator, inputs=inputs), self._local_names)
+        return BlockWriter(replace(self.generator, inputs=inputs), self.block, self.local_names)
 
     def assign_terms(self, terms: Iterable[Term]) -> None:
         """Assign terms to variables, which later code then uses."""
@@ -89,7 +84,7 @@ class BlockWriter:
     def format_assignments_if(self, test: Test, values: Mapping[str, Term], shared_terms: Iterable[Term]) -> str:
         """Return an `if` that assigns the ``shared_terms`` and then the ``values``; its `else` makes these None."""
         # It gets a new block, because this one would merge it with an equal `if` of other rules.
-        statement = BlockWriter(CodeBlock(), self.generator, self._local_names)
+        statement = BlockWriter(self.generator, CodeBlock(), self.local_names)
         body = statement.open_test(test)
         body.assign_terms(shared_terms)
         for variable, term in values.items():
@@ -102,10 +97,10 @@ class BlockWriter:
 
     def _open(self, header: str, generator: ExpressionCode) -> BlockWriter:
         body = self.block.blocks.setdefault(header, CodeBlock())
-        return BlockWriter(body, generator, self._local_names)
+        return BlockWriter(generator, body, self.local_names)
 
     def _name_local(self, content: str) -> str:
-        return self._local_names.setdefault(content, f"t{len(self._local_names)}")
+        return self.local_names.setdefault(content, f"t{len(self.local_names)}")
 
 
 def _assume(generator: ExpressionCode, condition: Term, *, holds: bool) -> ExpressionCode:

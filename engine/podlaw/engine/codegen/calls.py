@@ -55,8 +55,8 @@ def _format_cached_call(code: CodeGenerator, number: int, arguments: list[str]) 
     later_uses = [value.later_use for value in values]
     if arguments:
         cache = f"e.cache[{number}]"
-        key = _format_key(first_uses)
-        key_again = _format_key(later_uses)
+        key = f"({', '.join(first_uses)})"  # one value, or a tuple of several
+        key_again = f"({', '.join(later_uses)})"
     else:
         cache = "e.cache"
         key = key_again = str(number)
@@ -66,13 +66,6 @@ def _format_cached_call(code: CodeGenerator, number: int, arguments: list[str]) 
     is_cached = f"({result} := {cache}.get({key}, e)) is not e"
     call = format_call(f"d{number}", later_uses)
     return f"({result} if {is_cached} else {cache}.setdefault({key_again}, {call}))"
-
-
-def _format_key(codes: list[str]) -> str:
-    """Return the code of one value, or of a tuple of several."""
-    if len(codes) == 1:
-        return codes[0]
-    return f"({', '.join(codes)})"
 
 
 def format_statements(code: CodeGenerator, definition: CheckedDefinition) -> str:

@@ -28,7 +28,7 @@ from dataclasses import replace
 from podlaw.engine.checker.checked_rules import CheckedLet, CheckedRule, list_effect_terms
 from podlaw.engine.checker.terms import Term, conjuncts
 from podlaw.engine.codegen.expressions import ExpressionCode
-from podlaw.engine.codegen.writer import format_call, format_tuple
+from podlaw.engine.codegen.writer import format_call, format_dict, format_tuple
 from podlaw.engine.syntax.effects import Fill
 from podlaw.engine.syntax.rule_tree import Case
 
@@ -50,17 +50,17 @@ def format_isolated_rule(rule: CheckedRule, number: int, row_maker: str | None, 
     cases = [
         f"({case.number}, lambda e, t0: {_format_case(rule, index, code)})" for index, case in enumerate(rule.cases)
     ]
-    targets = ", ".join(
-        f"{case.number}: lambda e, t0: {format_tuple(map(code.of, case.effect.target.parts))}"
+    targets = format_dict(
+        (case.number, f"lambda e, t0: {format_tuple(map(code.of, case.effect.target.parts))}")
         for case in rule.cases
         if isinstance(case.effect, Fill)
     )
 
     is_detail = bool(rule.shape.section)
-    arguments = [number, row_maker, format_tuple(loops), format_tuple(cases), "{" + targets + "}", is_detail]
+    arguments = [number, row_maker, format_tuple(loops), format_tuple(cases), targets, is_detail]
     if row_maker is None:
-        values = (f"{case.number}: lambda e, t0: {_format_effect_values(case, code)}" for case in rule.cases)
-        arguments.append("{" + ", ".join(values) + "}")
+        values = ((case.number, f"lambda e, t0: {_format_effect_values(case, code)}") for case in rule.cases)
+        arguments.append(format_dict(values))
     return f"IsolatedRule({', '.join(map(str, arguments))})"
 
 
