@@ -20,7 +20,6 @@ from podlaw.engine.checker.replacements import find_replaced, written_name
 from podlaw.engine.checker.rules import RuleChecker
 from podlaw.engine.errors import Place
 from podlaw.engine.syntax.effects import Deny
-from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.rule_tree import Definition
 
 
@@ -44,12 +43,11 @@ def find_replacements(checker: Checker, rules: Sequence[CheckedRule]) -> Iterato
     if not replaced:
         return
 
-    uses = {name: find_direct_uses(definition.body) for name, definition in checker.definitions.items()}
-    used_by_rule = [reached(find_direct_uses(*rule.terms()), lambda name: uses.get(name, ())) for rule in rules]
+    used_by_rule = [checker.limits.list_used_definitions(*rule.terms()) for rule in rules]
     rule_checker = RuleChecker(checker)
     for name, hidden_name in replaced.items():
         after = rule_checker.find_reads(name)
-        if hidden_name in uses[name]:
+        if hidden_name in find_direct_uses(checker.definitions[name].body):
             before = rule_checker.find_reads(hidden_name)
         else:
             # It does not call what it replaces, so it alone answers for all that the first original lacks.

@@ -48,9 +48,9 @@ class SizeLimits:
         self.sizes[name] = self._check_size(body)
         self.levels[name] = self._check_levels(name, body)
 
-    def list_used_definitions(self, term: Term) -> list[str]:
-        """Return the definitions that a term uses, also through others; sorted."""
-        return sorted(reached(find_direct_uses(term), lambda name: self._uses[name]))
+    def list_used_definitions(self, *terms: Term) -> list[str]:
+        """Return the definitions that some terms use, also through others; sorted."""
+        return sorted(reached(find_direct_uses(*terms), lambda name: self._uses[name]))
 
     def _check_size(self, term: Term) -> int:
         size = 0

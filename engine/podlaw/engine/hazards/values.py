@@ -14,7 +14,6 @@ The functions here build such values. A *fact* is a record that rules read, such
     limit > 8Gi             rises towards true with the limit: CONDITIONAL                   conditions.py
 """
 
-from enum import Enum, auto
 from fractions import Fraction
 from typing import Final, NamedTuple
 
@@ -34,15 +33,8 @@ from podlaw.engine.syntax.types import QUANTITIES, innermost
 
 _ALL_MOVES: Final = Move.UP, Move.DOWN, Move.ADDED, Move.REMOVED
 _NO_RESOURCE: Final = ""
-
-
-class Unknown(Enum):
-    """Stands for any text or number."""
-
-    CONSTANT = auto()
-
-
-ANY_CONSTANT: Final = frozenset([Unknown.CONSTANT])
+ANY_CONSTANT: Final = frozenset([None])
+"""Stands for any text or number."""
 
 
 class FactPath(NamedTuple):
@@ -65,7 +57,7 @@ class Value(NamedTuple):
     """The facts of an object that it can be."""
     fields: frozenset[tuple[str, Value]] = frozenset()
     """The fields of a fact that a rule has made."""
-    constants: frozenset[str | Fraction | Unknown] = ANY_CONSTANT
+    constants: frozenset[str | Fraction | None] = ANY_CONSTANT
     """The texts or numbers that it can be, such as {"cpu", "memory"}."""
     may_be_negative: bool = False
 

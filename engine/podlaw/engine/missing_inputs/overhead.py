@@ -46,12 +46,11 @@ class Totals(Record, frozen=True):
     """Recognises tests of totals."""
 
     checker: Checker
-    is_shipped: Callable[[str], bool]
     reads_missing_input: Callable[[Term], bool]
 
     def expand(self, term: Term) -> Term:
         """Return what a named value or a definition of the author stands for."""
-        return expand(term, self.checker, lambda file: not self.is_shipped(file))
+        return expand(term, self.checker, lambda file: not self.checker.policy.is_shipped(file))
 
     def ignores_overhead(self, test: Term) -> bool:
         """Whether a test only asks if a total limit is absent or 0."""
@@ -104,7 +103,7 @@ class Totals(Record, frozen=True):
         if call.operation != "apply" or call.data not in read_section(section):
             return False
         definitions = self.checker.limits.list_used_definitions(call)
-        is_built_in = all(self.is_shipped(self.checker.sources[name].place.file) for name in definitions)
+        is_built_in = all(self.checker.policy.is_shipped(self.checker.sources[name].place.file) for name in definitions)
         has_known_arguments = not any(map(self.reads_missing_input, (*call.parts, *keys)))
         return is_built_in and has_known_arguments
 
