@@ -10,8 +10,7 @@ a function that ``codegen/functions.py`` has generated:
     conclude                        (name, key or None, value) of each conclusion, comparisons
     rank                            a ``RankEntry``
     choose                          whether the outcome is preferred, the outcome, comparisons
-    note                            the new fact, comparisons
-    remember                        the fields of the new fact, comparisons
+    note, remember                  the new fact, comparisons
 
 These are plain tuples, because one is made each time that a rule applies.
 """

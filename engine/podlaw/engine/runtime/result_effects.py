@@ -8,10 +8,8 @@ the end of the pass.
 from typing import Any
 
 from podlaw.engine.runtime.actions import Action, CaseRun, Facts
-from podlaw.engine.runtime.conclusions import written
 from podlaw.engine.runtime.effects import Effects, titled
 from podlaw.engine.runtime.facts import FactRecord
-from podlaw.engine.syntax.types import innermost
 from podlaw.engine.values.functions import shown
 from podlaw.engine.values.rankings import Ranking
 
@@ -66,16 +64,13 @@ def add_note(effects: Effects, action: Action, fact: FactRecord) -> None:
 
 
 def remember(effects: Effects, run: CaseRun, facts: Facts) -> None:
-    """Save a fact for the next evaluation, as the object that it will be read from.
+    """Save a fact for the next evaluation. The answer has it as the object that it will be read from.
 
     The fact lasts only until that evaluation, unless a rule remembers it again.
     """
-    fields, comparisons = run.compute(effects.environment, facts)
-    name = run.action.into
-    kind = innermost(effects.fact_schema.memories[name].type)
+    fact, comparisons = run.compute(effects.environment, facts)
     effects.changed = True
-    memories = effects.environment.conclusions.setdefault(name, [])
-    memories.append(written(effects.fact_schema.kinds[kind.name], fields))
+    effects.environment.conclusions.setdefault(run.action.into, []).append(fact)
     if effects.tracing:
         effects.record_firing(run.action, facts, comparisons)
 
