@@ -3,7 +3,7 @@
 Generated code never contains the text of a rule. It uses these names instead:
 
     e                 the environment of the request
-    k1, table1        a constant, the rows of a table
+    k1                a constant, such as a text or the rows of a table
     d1, m1            the function of definition 1, or its memo
     part1             a helper function, usually with a loop
     v1                a variable of a rule or definition; the checker calls this name its *slot*
@@ -22,7 +22,6 @@ from typing import Any, NamedTuple
 from podlaw.engine.checker.base import CheckedDefinition
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.tables import Table
-from podlaw.engine.values.generated_names import NAMES
 from podlaw.engine.values.quantity import Quantity
 
 _VARIABLE = re.compile(r"(?<![\w.])[tv]\d+\b")
@@ -62,13 +61,13 @@ class GeneratedModule:
         self.fallible_fields = schema.fallible_fields()
         """The fields that can leave a rule undecided."""
 
-        self.namespace: dict[str, Any] = dict(NAMES)
+        self.constants: dict[str, Any] = {}
         self.helpers: dict[str, str] = {}
         """The names of the helper functions, by their source."""
         self.definitions: dict[str, CheckedDefinition] = {}
         self.strategies: dict[str, Strategy] = {}
 
-        self._constants: dict[tuple[str, str], str] = {}  # their names, by type and text
+        self._constant_names: dict[tuple[str, str], str] = {}  # by type and text
         self._temporary_count = 0
 
     def constant(self, value: Any) -> str:
@@ -83,17 +82,11 @@ class GeneratedModule:
         # The value itself cannot be the key: `1` equals `1000m`, but messages show them differently.
         text = value.text if isinstance(value, Quantity) else repr(value)
         key = (type(value).__name__, text)
-        if key not in self._constants:
-            name = f"k{len(self._constants)}"
-            self._constants[key] = name
-            self.namespace[name] = value
-        return self._constants[key]
-
-    def add_table(self, table_name: str) -> str:
-        """Add the dictionary with the rows of a table, and return its name."""
-        name = f"table{list(self.tables).index(table_name)}"
-        self.namespace[name] = self.tables[table_name].rows
-        return name
+        if key not in self._constant_names:
+            name = f"k{len(self._constant_names)}"
+            self._constant_names[key] = name
+            self.constants[name] = value
+        return self._constant_names[key]
 
     def add_definition(self, definition: CheckedDefinition, strategy: Strategy) -> None:
         """Let later code use a definition."""

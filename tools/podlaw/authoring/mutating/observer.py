@@ -20,7 +20,6 @@ from podlaw.engine.checker.checked_rules import CheckedRule, used_lets
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.expressions import ExpressionCode
 from podlaw.engine.codegen.functions import FunctionWriter
-from podlaw.engine.codegen.operators import format_comparison
 from podlaw.engine.compiler import lower_needed
 from podlaw.engine.errors import Place
 from podlaw.engine.loading.policy_tree import PolicyTree
@@ -29,6 +28,7 @@ from podlaw.engine.runtime.effects import Effects
 from podlaw.engine.runtime.passes import CompiledPass, CompiledPolicy, Unknowns
 from podlaw.engine.syntax.expression_tree import expressions
 from podlaw.engine.syntax.outline import Question
+from podlaw.engine.values.generated_names import NAMES
 from podlaw.engine.values.unreadable import UnreadableField
 
 _OBSERVER = "watch"
@@ -58,11 +58,12 @@ def site_of(term: Term) -> Site:
 class _ObservingCode(ExpressionCode):
     """Writes expressions whose comparisons record their outcome; no loop becomes an index lookup."""
 
-    def _compare(self, term: Term) -> str:
-        return f"{_OBSERVER}.held({self.constant(site_of(term))}, {format_comparison(self, term)})"
-
-    def _test(self, term: Term) -> str:
-        return f"{_OBSERVER}.held({self.constant(site_of(term))}, {super()._test(term)})"
+    def of(self, term: Term) -> str:
+        """Return the Python expression of a term."""
+        code = super().of(term)
+        if term.operation not in ("compare", "test"):
+            return code
+        return f"{_OBSERVER}.held({self.constant(site_of(term))}, {code})"
 
     def format_source(self, slot: str, source: Term, where: Term | None, inner_slots: Collection[str] = ()) -> str:
         """Return the whole list; an index lookup would hide a comparison from the observer."""
@@ -138,7 +139,7 @@ class Observer:
             names_by_pass.append(names)
 
         source = compile(writer.functions(), "<rules>", "exec")
-        functions = {**writer.module.namespace, _OBSERVER: self}
+        functions = {**NAMES, **writer.module.constants, _OBSERVER: self}
         exec(source, functions)  # noqa: S102 - the source is ours: slots, constants, operators
 
         passes = []
