@@ -47,7 +47,7 @@ class FieldUsage:
 
     def select_input(self, name: str) -> Selection:
         """Return what matters of an input."""
-        return self._select(self.schema.inputs[name].type, _input_source(name), outer_kinds=())
+        return self._select(self.schema.inputs[name].type, ("input", name), outer_kinds=())
 
     def _select(self, type_: Type, source: Source, outer_kinds: tuple[str, ...]) -> Selection:
         """Return what matters of the value of an input or field, which lies within facts of the ``outer_kinds``."""
@@ -98,7 +98,7 @@ class FieldUsage:
     def find_reads(self, path: Path) -> Iterator[TextRead]:
         """Yield the reads of the text at a path by any rule, even by one that needs an input that is not given."""
         input_name, *steps = path
-        return self._follow(_input_source(input_name), self.schema.inputs[input_name].type, tuple(steps))
+        return self._follow(("input", input_name), self.schema.inputs[input_name].type, tuple(steps))
 
     def _follow(self, source: Source, type_: Type, remaining: tuple[str, ...]) -> Iterator[TextRead]:
         """Descend from a source into each field whose path begins the ``remaining`` one."""
@@ -122,7 +122,7 @@ def _find_used_sources(schema: FactSchema, cache_key: CacheKeyFields, given: Col
             fields -= dependent_fields
     # An answer refers to containers and other facts by their names, even if no rule reads those.
     for name, declared in schema.inputs.items():
-        if _input_source(name) in cache_key.fields:
+        if ("input", name) in cache_key.fields:
             fields |= {(kind, "name") for kind in reachable(schema, declared.type)}
     # A result that is declared with `stands at: pod.annotation` is written into that field.
     # The patch then depends on what was there before.
@@ -137,11 +137,6 @@ def _get_kind(type_: Type) -> str | None:
     """Return "Container" for a container or a list of them, and None for a type without facts, such as text."""
     element = type_.of or type_
     return element.name if element.kind else None
-
-
-def _input_source(name: str) -> Source:
-    """Return the source of a whole input, which counts as a field of the kind "input"."""
-    return "input", name
 
 
 def _reads_only_keys(field: Field) -> bool:

@@ -87,8 +87,7 @@ def _find_replaceable_name(kind: Kind) -> Field | None:
     for field in kind.fields.values():
         if field is name or not field.path or "names" in field.reading:  # `reading: names` gives keys, not values
             continue
-        is_whole_object = field.path == (".",)
-        contains_name = field.path == name.path[: len(field.path)]
-        if is_whole_object or contains_name:
+        contains_name = field.steps == name.path[: len(field.steps)]
+        if contains_name:
             return None
     return name

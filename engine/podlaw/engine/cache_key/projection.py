@@ -21,11 +21,12 @@ For ``Members({"name": WHOLE})``, the code is:
         return v0
 """
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import lru_cache
 from typing import Any, Final, NamedTuple
 
 from podlaw.engine.runtime.field_readers import has_only, is_text, is_text_map
+from podlaw.engine.runtime.generated_readers import indent
 
 
 class Members(NamedTuple):
@@ -92,7 +93,7 @@ def nest(selection: Selection, steps: Sequence[str]) -> Selection:
 def compile_projection(selection: Selection) -> Projection:
     """Return a function that returns what matters of a value."""
     body = *_write_value(selection, 0), "return v0"
-    return _compile("\n".join(("def project(v0):", *_indent(body))))
+    return _compile("\n".join(("def project(v0):", *indent(body))))
 
 
 @lru_cache(64)
@@ -112,7 +113,7 @@ def _write_value(selection: Selection, depth: int) -> Iterator[str]:
         yield f"if type({value}) is list:"
         yield f" {kept} = []"
         yield f" for {element} in {value}:"
-        yield from _indent(_write_value(selection.element, depth + 1), levels=2)
+        yield from indent(_write_value(selection.element, depth + 1), levels=2)
         yield f"  {kept}.append({element})"
         yield f" {value} = {kept}"
     elif isinstance(selection, Members):
@@ -121,7 +122,7 @@ def _write_value(selection: Selection, depth: int) -> Iterator[str]:
             yield f" {kept} = dict.fromkeys({value})"
         else:
             yield f" {kept} = {{}}"
-        yield from _indent(_write_members(selection, depth))
+        yield from indent(_write_members(selection, depth))
         if selection.detects_keys_besides:
             yield f" if not has_only({value}, {selection.detects_keys_besides!r}): {kept}[{_OTHER_KEY!r}] = True"
         yield f" {value} = {kept} or {_NOT_EMPTY!r}"
@@ -132,7 +133,7 @@ def _write_members(members: Members, depth: int) -> Iterator[str]:
     if members.keeps_all_keys or len(members.by_name) <= 1:  # direct lookups cannot change the order
         for name, selection in members.by_name.items():
             yield f"if {name!r} in {value}:"
-            yield from _indent(_write_member(name, selection, depth))
+            yield from indent(_write_member(name, selection, depth))
         return
     yield f"for name in {value}:"
     if whole_members := {name for name, selection in members.by_name.items() if selection is WHOLE}:
@@ -140,7 +141,7 @@ def _write_members(members: Members, depth: int) -> Iterator[str]:
     for name, selection in members.by_name.items():
         if selection is not WHOLE:
             yield f" if name == {name!r}:"
-            yield from _indent(_write_member(name, selection, depth), levels=2)
+            yield from indent(_write_member(name, selection, depth), levels=2)
             yield "  continue"
 
 
@@ -155,7 +156,3 @@ def _write_member(name: str, selection: Selection, depth: int) -> Iterator[str]:
     else:
         yield from _write_value(selection, depth + 1)
         yield f"{target} = {member}"
-
-
-def _indent(lines: Iterable[str], levels: int = 1) -> list[str]:
-    return [" " * levels + line for line in lines]

@@ -6,7 +6,7 @@ from typing import Final
 from podlaw.engine.checker.errors import fail
 from podlaw.engine.syntax.api_fields import ApiField, fields_of
 from podlaw.engine.syntax.api_types import are_complete, find_api_types, follow
-from podlaw.engine.syntax.expression_tree import ExpressionError, Tree
+from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.fact_schema import BUILT_IN
 from podlaw.engine.syntax.facts import FactSchema, Kind
 from podlaw.engine.syntax.internal_words import is_shown
@@ -26,8 +26,8 @@ def split_path(tree: Tree) -> tuple[Tree, tuple[str, ...]]:
     return tree, path
 
 
-def explain_path(schema: FactSchema, kind: Kind, whole: Tree, facts_file: str) -> ExpressionError | None:
-    """Return the error for an expression that starts at a fact of this kind; None if it is no path."""
+def reject_path(schema: FactSchema, kind: Kind, whole: Tree, facts_file: str) -> None:
+    """Raise the error for an expression that starts at a fact of this kind, if it is a path."""
     owner, path = split_path(whole)
     api_types = find_api_types(schema)[kind.name]
     if "template" in api_types and path[0] in _SECTIONS:
@@ -38,10 +38,9 @@ def explain_path(schema: FactSchema, kind: Kind, whole: Tree, facts_file: str) -
         api_field = _find_api_field(api_types, path)
         if api_field and api_field.default is not None:
             hint += f"; if the manifest omits it, it does not get the default {json.dumps(api_field.default)}"
-        return fail(owner, f"`{whole}` has a shorter name in rules", hint, written=whole)
+        raise fail(owner, f"`{whole}` has a shorter name in rules", hint, written=whole)
     if hint := suggest_declaration(schema, kind, owner, path, facts_file):
-        return fail(owner, f"`{whole}` needs a declaration here", hint, written=whole)
-    return None
+        raise fail(owner, f"`{whole}` needs a declaration here", hint, written=whole)
 
 
 def _find_short_name(kind: Kind, path: tuple[str, ...], file: str) -> str:
