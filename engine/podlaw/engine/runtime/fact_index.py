@@ -1,6 +1,6 @@
 """Indexes a list of facts, so that a condition such as ``volume.name = mount.name`` needs no search."""
 
-from collections import defaultdict, deque
+from collections import defaultdict
 from collections.abc import Callable, Sequence
 from typing import Any
 
@@ -21,16 +21,9 @@ class FactIndex:
     def __init__(self, elements: Sequence[FactRecord], fields: Fields) -> None:
         self.elements = elements
         self._positions: dict[FactRecord, int] = {}
-
-        # First assume that each key is unique, so that each group is a tuple of one fact.
-        keys = [*map(fields, elements)]
-        groups_of_one = zip(elements, strict=True)
-        self.groups: dict[Any, tuple[FactRecord, ...]] = dict(zip(keys, groups_of_one, strict=True))
-        if len(self.groups) < len(keys):
-            groups = defaultdict[Any, list[FactRecord]](list)
-            # This is `groups[key].append(element)` for each fact, but the loop runs in C.
-            deque(map(list.append, map(groups.__getitem__, keys), elements, strict=False), 0)
-            self.groups = dict(zip(groups, map(tuple, groups.values()), strict=True))
+        self.groups: dict[Any, list[FactRecord]] = defaultdict(list)
+        for element in elements:
+            self.groups[fields(element)].append(element)
 
     def positions(self) -> dict[FactRecord, int]:
         """Return the first index of each fact."""

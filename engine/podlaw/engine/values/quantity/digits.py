@@ -7,13 +7,10 @@ from decimal import Decimal
 from typing import Final
 
 _LONG: Final = 10**512
-_POWERS: Final[tuple[int, ...]] = tuple(10**exponent for exponent in range(64))
 
 
 def power_of_ten(exponent: int) -> int:
     """Return 10^`exponent`, for an exponent that is not negative."""
-    if exponent < len(_POWERS):
-        return _POWERS[exponent]
     power: int = 10**exponent
     return power
 
