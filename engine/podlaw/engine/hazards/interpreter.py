@@ -20,10 +20,9 @@ from collections.abc import Iterable, Mapping
 
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.checker.terms import Term, conjuncts
-from podlaw.engine.hazards.calls import of_call
 from podlaw.engine.hazards.conditions import of_alternatives, of_comparison
 from podlaw.engine.hazards.influences import Dependence, Influence, Influences, both_ways, hidden_from_finding, negate
-from podlaw.engine.hazards.operations import combine_elements, of_operation
+from podlaw.engine.hazards.operations import combine_elements, of_call, of_operation
 from podlaw.engine.hazards.presence import has_upper_bounds, is_plain_amount, of_nonzero_test, of_test, presence_of
 from podlaw.engine.hazards.values import FactPath, Value, element_of, merge, opaque, read_field, rising_with
 from podlaw.engine.loading.policy_tree import PolicyTree

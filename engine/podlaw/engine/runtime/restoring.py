@@ -17,11 +17,12 @@ A user's folder of rules can declare further fields, which need care in two ways
 """
 
 from collections.abc import Callable, Iterable
+from functools import lru_cache
 from operator import is_
 from sys import intern
 from typing import Any, NamedTuple
 
-from podlaw.engine.runtime.facts import Emptied, FactRecord
+from podlaw.engine.runtime.facts import Emptied, FactRecord, Steps
 from podlaw.engine.runtime.json_compare import look_up, put
 from podlaw.engine.runtime.own_fields import has_unchanged_amounts
 from podlaw.engine.runtime.record_classes import has_amounts, has_facts
@@ -58,11 +59,11 @@ class Restorer:
 
     def _list_changeable_fields(self, kind: str) -> list[_ChangeableField]:
         """Return the fields that effects can change, in the order in which they are written."""
-        fields = select_changeable(self._kinds[kind])
+        fields = _select_changeable(self._kinds[kind])
         originals = [field for field in fields if not field.is_added]
 
         # A folder's alias of an original field lacks Kubernetes' defaults, so it is written first.
-        aliases = [field for field in fields if field.is_added and overlaps_any(field, originals)]
+        aliases = [field for field in fields if field.is_added and _overlaps_any(field, originals)]
         others = [field for field in fields if field not in aliases]
         return [
             _ChangeableField(
@@ -86,6 +87,56 @@ class Restorer:
         return result if is_unchanged else _with_field(result, field.path, new)
 
 
+class FieldLocation(NamedTuple):
+    """Where and when restoring writes a field."""
+
+    order: int
+    """Its number among the changeable fields of its fact."""
+    steps: Steps
+    """Its path in the whole object, such as ``("spec", "containers", 0, "resources", "limits")``."""
+
+
+class FieldLocator:
+    """Predicts where restoring would write a field, so that a patch can be made without restoring the object.
+
+    In a Pod, the field ``limits`` of the fact at ``("spec", "containers", 0)`` is written to
+    ``("spec", "containers", 0, "resources", "limits")``.
+    """
+
+    def __init__(self, fact_schema: FactSchema) -> None:
+        self._kinds = fact_schema.kinds
+        self.locate_field = lru_cache(1024)(self._locate_field)
+        self.stored_conclusions = {
+            name: conclusion.stands_at for name, conclusion in fact_schema.conclusions.items() if conclusion.stands_at
+        }
+        """The input and field into which a conclusion is written, such as ("pod", "annotation"), by its name."""
+
+    def _locate_field(self, kind: str, fact_steps: Steps, name: str) -> FieldLocation | None:
+        """Find the field ``name`` of the fact at ``fact_steps``, within an object of a kind.
+
+        Return None if a later field overlaps it, because only restoring can then say what ends up there.
+        """
+        fields = _select_changeable(self._kinds[kind])
+        for order, field in enumerate(fields):
+            is_target = not fact_steps and field.name == name
+            leads_to_fact = fact_steps[: len(field.path)] == field.path
+            if not is_target and not leads_to_fact:
+                continue
+            if _overlaps_any(field, fields[order + 1 :]):
+                return None
+            return FieldLocation(order, field.path) if is_target else self._locate_within(field, fact_steps, name)
+        return None
+
+    def _locate_within(self, field: Field, fact_steps: Steps, name: str) -> FieldLocation | None:
+        """Continue the search in the nested fact that a field contains."""
+        element = field.type.of or field.type
+        depth = len(field.path) + 1 if field.type.of else len(field.path)  # an element of a list has an index
+        inner = self._locate_field(element.name, fact_steps[depth:], name)
+        if inner is None:
+            return None
+        return FieldLocation(inner.order, fact_steps[:depth] + inner.steps)
+
+
 def _write_amounts(owner: FactRecord, field: Field, value: Any, result: Json) -> Json:
     """Write a resource list or a single quantity."""
     old = look_up(result, field.path)
@@ -100,12 +151,12 @@ def _write_amounts(owner: FactRecord, field: Field, value: Any, result: Json) ->
     return result if is_unchanged else _with_field(result, field.path, new)
 
 
-def select_changeable(kind: Kind) -> list[Field]:
+def _select_changeable(kind: Kind) -> list[Field]:
     """Return the fields that contain amounts, directly or in nested facts."""
     return [field for field in kind.fields.values() if has_amounts(field) or has_facts(field)]
 
 
-def overlaps_any(field: Field, others: Iterable[Field]) -> bool:
+def _overlaps_any(field: Field, others: Iterable[Field]) -> bool:
     """Whether the path of a field begins with that of another, or the other way round."""
     return any(field.path[: len(other.path)] == other.path[: len(field.path)] for other in others)
 
