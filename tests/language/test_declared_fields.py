@@ -92,3 +92,13 @@ def test_an_invalid_quantity_in_metadata_is_no_rejection_by_kubernetes(tmp_path,
     verdict = policy.evaluate(Request({"pod": {"metadata": {section: {key: "2GB"}}}}))
     assert verdict.allowed
     assert verdict.findings == ()
+
+
+def test_an_input_that_is_a_map_with_too_many_entries_is_an_error(tmp_path):
+    facts = FACTS.replace("inputs:\n", "inputs:\n  zones: {type: map of text, about: The zones.}\n")
+    policy = load(tmp_path, "quantity", facts)
+    zones = {f"zone-{number}": "a" for number in range(10_000)}
+    assert policy.evaluate(Request({"thing": {}, "zones": zones})).allowed
+
+    with pytest.raises(RequestError, match=r"zones.* must be an object of at most 10000 values"):
+        policy.evaluate(Request({"thing": {}, "zones": {**zones, "one-more": "a"}}))
