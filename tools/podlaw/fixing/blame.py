@@ -17,7 +17,6 @@ A proposal is blamed for one of three reasons, which are checked in this order:
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.engine.values.records import Record
 from podlaw.fixing.dependents import UncheckedDependents
 from podlaw.fixing.guard import FixGuard, Objection
@@ -44,7 +43,6 @@ class Review(NamedTuple):
 class Reviewer(Record, frozen=True):
     """Reviews the trials of the proposals that were made for the run ``before``."""
 
-    rules: FixRules
     guard: FixGuard
     unchecked: UncheckedDependents
     before: Run
@@ -57,7 +55,7 @@ class Reviewer(Record, frozen=True):
         """Return what went wrong in a trial, if anything."""
         if blamed := self.blame_for_sharing(trial):
             return Review(blamed, Harms())
-        if harms := find_harms(trial, self.guard, self.rules):
+        if harms := find_harms(trial, self.guard):
             return Review(self._blame_for_harms(trial, harms), harms)
         return Review(self._blame_for_no_effect(trial), Harms())
 

@@ -80,10 +80,15 @@ def changed_amounts(old: Answer, new: pb.Verdict | None) -> list[AmountChange]:
     return [amount for amount in _pair_amounts(old.verdict, new) if direction(amount.old, amount.new)]
 
 
-def is_rewritten(old: Answer, new: Answer) -> bool:
-    """Whether an amount has changed in the manifest of an object, and not only among the defaults that it gets."""
-    paths = (steps_of(amount.path) for amount in changed_amounts(old, new.verdict))
-    return any(at(old.subject.value, steps) != at(new.subject.value, steps) for steps in paths)
+def rewritten_amounts(old: Answer, new: Answer) -> list[AmountChange]:
+    """Return the amounts that have changed in the manifest of an object, and not only among its defaults."""
+    amounts = changed_amounts(old, new.verdict)
+    return [amount for amount in amounts if written_value(old, amount.path) != written_value(new, amount.path)]
+
+
+def written_value(answer: Answer, path: str) -> str:
+    """Return a value as the manifest has it, before any defaults; "" if it has none."""
+    return str(at(answer.subject.value, steps_of(path), ""))
 
 
 def _amounts_by_path(verdict: pb.Verdict | None) -> dict[str, str]:
@@ -107,7 +112,7 @@ class FixGuard:
     """
 
     def __init__(self, rules: FixRules, files: WritableFiles, run: Run) -> None:
-        self._rules = rules
+        self.rules = rules
         self._file_facts = cache(partial(file_facts, files=files))
 
         limit_ranges = (answer for answer in run.answers.values() if answer.subject.kind == LIMIT_RANGE)
@@ -129,7 +134,7 @@ class FixGuard:
             "files": [self._file_facts(file) for file in sorted(edited)],
             "otherUsers": [{"name": dependent.name, "state": dependent.impact.value} for dependent in dependents],
         }
-        conclusions = self._rules.judge_edit(edit)
+        conclusions = self.rules.judge_edit(edit)
         if not conclusions.get("objections"):
             return None
         homes = conclusions.get("homes") or [""]
@@ -137,7 +142,7 @@ class FixGuard:
 
     def judge(self, old: Answer, new: pb.Verdict | None) -> Judgement:
         """Judge the amounts in a new verdict on an object."""
-        conclusions = self._rules.judge_edit(self._describe_edit(old, new))
+        conclusions = self.rules.judge_edit(self._describe_edit(old, new))
         objections = conclusions.get("objections")
         return Judgement(
             objection=objections[0] if objections else "",
@@ -176,7 +181,7 @@ class FixGuard:
 
         old = amount.old
         if quantity_of(old) is None:  # a misspelt amount counts as what its author meant
-            old = self._rules.meant(str(resource), old)
+            old = self.rules.meant(str(resource), old)
 
         return {
             "field": amount.path,

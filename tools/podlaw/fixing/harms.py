@@ -13,8 +13,7 @@ Each object belongs to a *unit*, the manifests that are deployed together. :mod:
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from podlaw.analysis.fixes.preferences import FixRules
-from podlaw.fixing.guard import FixGuard, Objection, is_rewritten
+from podlaw.fixing.guard import FixGuard, Objection, rewritten_amounts
 from podlaw.fixing.regressions import find_regressions
 from podlaw.fixing.runs import AnswerKey, ObjectKey
 from podlaw.fixing.side_effects import changed_dependent
@@ -38,9 +37,9 @@ class Harms:
         return {key.unit: objection for key, objection in reversed(list(self.to_objects.items()))}
 
 
-def find_harms(trial: Trial, guard: FixGuard, rules: FixRules) -> Harms:
+def find_harms(trial: Trial, guard: FixGuard) -> Harms:
     """Return the harmful side effects of a trial or, if there are none, the harms to its answers."""
-    return _judge_side_effects(trial, guard) or _judge_answers(trial, guard, rules)
+    return _judge_side_effects(trial, guard) or _judge_answers(trial, guard)
 
 
 def _judge_side_effects(trial: Trial, guard: FixGuard) -> Harms:
@@ -54,19 +53,19 @@ def _judge_side_effects(trial: Trial, guard: FixGuard) -> Harms:
     return Harms(to_objects)
 
 
-def _judge_answers(trial: Trial, guard: FixGuard, rules: FixRules) -> Harms:
+def _judge_answers(trial: Trial, guard: FixGuard) -> Harms:
     """Return the objects that get amounts which the rules object to, or a worse answer."""
     to_objects: dict[AnswerKey | ObjectKey, Objection] = {}
     for key, old in trial.baseline.answers.items():
         new = trial.after.answers.get(key, old)
-        if not is_rewritten(old, new):
+        if not rewritten_amounts(old, new):
             continue
         if reason := guard.judge(old, new.verdict).objection:
             # `home` says where the edit belongs instead: in a file that only the rejected object's unit reads.
             to_objects[key] = Objection(f"for {old.label}, {reason}", home="unit", is_about_amounts=True)
 
     to_input = None
-    for regression in find_regressions(trial.baseline, trial.after, rules):
+    for regression in find_regressions(trial.baseline, trial.after, guard.rules):
         reason = f"after the change, {regression.text}"
         if regression.key is not None:
             to_objects.setdefault(regression.key, Objection(reason, unit=regression.key.unit))

@@ -14,7 +14,7 @@ from podlaw.fixing.bisection import Selection, select_safe
 from podlaw.fixing.blame import Failures, Reviewer
 from podlaw.fixing.dependents import UncheckedDependents
 from podlaw.fixing.files import WritableFiles
-from podlaw.fixing.guard import Effect, FixGuard, Judgement, Objection, is_rewritten
+from podlaw.fixing.guard import Effect, FixGuard, Judgement, Objection, rewritten_amounts
 from podlaw.fixing.homes import Homes
 from podlaw.fixing.proposals import Computed, NoProposal, Proposal, files_of, proposal_for
 from podlaw.fixing.runs import AnswerKey, Run
@@ -173,7 +173,7 @@ class FixPlanner:
             else:
                 allowed.append(proposal)
 
-        reviewer = Reviewer(self._rules, self._guard, self._unchecked, run, proposals, self._latest_proposals)
+        reviewer = Reviewer(self._guard, self._unchecked, run, proposals, self._latest_proposals)
         undecided = self._leave_to_user(left_to_user, reviewer)
         success, harmful = select_safe(allowed, self._draft, self._runner, reviewer)
         return Selection(success, unwritable | undecided | harmful)
@@ -207,7 +207,7 @@ class FixPlanner:
         changes = []
         for key, old in plan.before.answers.items():
             new = plan.after.answers.get(key, old)
-            if changes_of(old) and is_rewritten(old, new):
+            if changes_of(old) and rewritten_amounts(old, new):
                 judgement = self._guard.judge(old, new.verdict)
                 changes.append(Changed(old, new, judgement.effects))
         return changes

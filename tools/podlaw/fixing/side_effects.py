@@ -8,9 +8,10 @@ from collections.abc import Callable, Iterator
 from typing import Any, Final, NamedTuple
 
 from podlaw.fixing.dependents import Dependent, Impact
+from podlaw.fixing.guard import written_value
 from podlaw.fixing.proposals import FieldChange
 from podlaw.fixing.runs import ObjectKey, Run
-from podlaw.manifests.json_path import Steps, at, path_text, steps_of
+from podlaw.manifests.json_path import Steps, at, path_text
 from podlaw.manifests.problems.notices import in_unit
 from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.dividing.units import PLAIN
@@ -97,8 +98,7 @@ def _rewritten_amounts(old: Answer, new: Answer) -> Iterator[str]:
             paths.update(amount.path for amount in verdict.values)
 
     for path in paths:
-        steps = steps_of(path)
-        if str(at(old.subject.value, steps)) != str(at(new.subject.value, steps)):
+        if written_value(old, path) != written_value(new, path):
             yield path
 
 
