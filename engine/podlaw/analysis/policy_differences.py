@@ -1,6 +1,6 @@
 """Compares the answers of two policies to one request, and names the rules that act differently."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
 from typing import Final, Literal, TypeGuard
 
@@ -86,7 +86,12 @@ def are_alike(before: PolicyResult, after: PolicyResult) -> bool:
 
 def difference(old: Policy, new: Policy, request: Request, answers: tuple[PolicyResult, PolicyResult]) -> Difference:
     """Return how two answers to a request differ, and why; it is evaluated again to see which rules act."""
-    return describe_difference(*answers, rules=_trace_differing_rules(old, new, request))
+    traced = replace(request, trace=True)
+    try:
+        rules = differing_rules(old.evaluate(traced), new.evaluate(traced))
+    except EvaluationFault, RequestError, UnsupportedRequest:
+        rules = []
+    return describe_difference(*answers, rules)
 
 
 def describe_difference(before: PolicyResult, after: PolicyResult, rules: Iterable[RuleReference]) -> Difference:
@@ -110,12 +115,3 @@ def describe_difference(before: PolicyResult, after: PolicyResult, rules: Iterab
 
 def _summarize(found: Iterable[Statement]) -> tuple[tuple[str, str], ...]:
     return tuple((statement.rule_name, statement.summary) for statement in found if statement.summary)
-
-
-def _trace_differing_rules(old: Policy, new: Policy, request: Request) -> Sequence[RuleReference]:
-    """Return the rules with an effect that only one of the policies has."""
-    traced = replace(request, trace=True)
-    try:
-        return differing_rules(old.evaluate(traced), new.evaluate(traced))
-    except EvaluationFault, RequestError, UnsupportedRequest:
-        return ()

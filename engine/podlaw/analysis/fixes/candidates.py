@@ -38,7 +38,6 @@ def forced_changes(trials: Trials) -> AmountValues:
     """
     changes: AmountValues = {}
     zero_limits: AmountValues = {}
-    requirements = dict.fromkeys(resource_list.requirement for resource_list in trials.resource_lists)
     for finding in trials.rejections(trials.baseline):
         holder, resource = trials.group_of(finding)
         amounts = [one.amount(resource) for one in trials.resource_lists if holder in (None, one.holder)]
@@ -47,10 +46,9 @@ def forced_changes(trials: Trials) -> AmountValues:
             continue
 
         explanation = finding.explanation
-        request_and_limit = [AmountPath(holder, requirement, resource) for requirement in requirements]
         bound = explanation.get("atMost") or explanation.get("atLeast", "")
-        bound = in_units_of(bound, map(trials.manifest_value, request_and_limit))
-        for amount in request_and_limit:
+        bound = in_units_of(bound, map(trials.manifest_value, amounts))
+        for amount in amounts:
             if bound and amount.path == explanation.get("at"):
                 changes[amount] = bound
     return changes | zero_limits

@@ -6,6 +6,7 @@ the size times a weight from the rules, which is 0 for a harmless change, such a
 
 import math
 from collections.abc import Container
+from functools import cache
 from typing import Final, NamedTuple
 
 from podlaw.analysis.fixes.amounts import AmountPath, AmountValues, direction
@@ -35,13 +36,11 @@ class CostModel:
         self._trials = trials
         self._scarce = scarce
         self._rejected_holders = {trials.group_of(finding).holder for finding in trials.rejections(trials.baseline)}
-        self._harms_and_sizes: dict[tuple[AmountPath, str], tuple[float, float]] = {}
+        self._measure = cache(self._measure_change)
 
     def cost(self, changes: AmountValues) -> Cost:
         """Return the cost of all these changes together; the lower, the better."""
-        for amount, text in changes.items() - self._harms_and_sizes.keys():
-            self._harms_and_sizes[amount, text] = self._measure(amount, text)
-        measures = [self._harms_and_sizes[change] for change in changes.items()]
+        measures = [self._measure(amount, text) for amount, text in changes.items()]
         return Cost(
             harm=round(sum(harm for harm, _ in measures), 9),  # so that rounding errors do not break a tie
             changed_amounts=len(changes),
@@ -49,7 +48,7 @@ class CostModel:
             size=sum(size for _, size in measures),
         )
 
-    def _measure(self, amount: AmountPath, text: str) -> tuple[float, float]:
+    def _measure_change(self, amount: AmountPath, text: str) -> tuple[float, float]:
         """Return the harm and the size of setting one amount."""
         before = self._trials.effective(amount)
         move = direction(before, text)

@@ -80,21 +80,18 @@ class Trials:
         self.values_of_other_objects = self._collect_other_values(schema)
 
         self._verdicts: dict[frozenset[tuple[AmountPath, str]], Verdict] = {frozenset(): verdict}
-        visible = find_corrections(self.rules, self.object, self.resource_lists, verdict)
+        self.corrections, self.guessed = find_corrections(self.rules, self.object, self.resource_lists, verdict)
         # An invalid quantity hides all other rejections, so look again once it is corrected.
-        revealed = find_corrections(self.rules, self.object, self.resource_lists, self._verdict_with(visible.texts))
-        self.corrections = visible.texts | revealed.texts
-        self.guessed = visible.guessed | revealed.guessed
+        revealed = find_corrections(self.rules, self.object, self.resource_lists, self.verdict({}))
+        self.corrections |= revealed.texts
+        self.guessed |= revealed.guessed
 
         self.baseline = self.verdict({})
         self._baseline_values = values_by_path(self.baseline)
 
     def verdict(self, changes: AmountValues) -> Verdict:
         """Return the verdict on the changed object; it is a rejection if Kubernetes rejects the object in any order."""
-        return self._verdict_with(self.corrections | changes)
-
-    def _verdict_with(self, texts: AmountValues) -> Verdict:
-        edits = self._differing_from_manifest(texts)
+        edits = self.edits(changes)
         key = frozenset(edits.items())
         if key not in self._verdicts:
             self._verdicts[key] = self.evaluate(edits, self.request.inputs)
@@ -113,9 +110,7 @@ class Trials:
 
     def edits(self, changes: AmountValues) -> AmountValues:
         """Return what the author has to edit: the changes and corrected typos that differ from the manifest."""
-        return self._differing_from_manifest(self.corrections | changes)
-
-    def _differing_from_manifest(self, texts: AmountValues) -> AmountValues:
+        texts = self.corrections | changes
         return {amount: text for amount, text in texts.items() if text != amount.text_in(self.object)}
 
     def without_unchanged(self, changes: AmountValues) -> AmountValues:
