@@ -99,9 +99,9 @@ def _diagnose_one(answer: Answer, live_unit: LiveUnit, causes: Causes, ask: Ask,
     diagnosis = Diagnosis(answer, notes=notes)
 
     if observation is not None and with_symptoms:
-        diagnosis = _with_observation(diagnosis, observation, causes)
+        _add_observation(diagnosis, observation, causes)
         if diagnosis.is_failing:
-            diagnosis = _with_failure_notes(diagnosis, observation, may_be_fixed=live.may_be_fixed)
+            _add_failure_notes(diagnosis, observation, may_be_fixed=live.may_be_fixed)
 
     if answer.verdict is not None:
         is_in_back_off = diagnosis.retry is not None
@@ -113,22 +113,21 @@ def _diagnose_one(answer: Answer, live_unit: LiveUnit, causes: Causes, ask: Ask,
     return diagnosis
 
 
-def _with_observation(diagnosis: Diagnosis, observation: Observation, causes: Causes) -> Diagnosis:
+def _add_observation(diagnosis: Diagnosis, observation: Observation, causes: Causes) -> None:
     """Add the symptoms with their causes, the Pods, and their defaults."""
     answer = diagnosis.answer
     if observation.read_errors and not answer.why_not_checked:
-        answer = replace(answer, why_not_checked=f"what the cluster reports about it: {observation.read_errors[0]}")
+        reason = f"what the cluster reports about it: {observation.read_errors[0]}"
+        diagnosis.answer = replace(answer, why_not_checked=reason)
 
-    symptoms = [causes.explain(symptom) for symptom in observation.symptoms]
+    diagnosis.symptoms = [causes.explain(symptom) for symptom in observation.symptoms]
     is_claim_in_file = answer.subject.kind == CLAIM and answer.subject.source is not None
-    if is_claim_in_file and not any(symptom.is_failure for symptom in symptoms):
-        symptoms = []  # a claim may wait for its first Pod
+    if is_claim_in_file and not diagnosis.is_failing:
+        diagnosis.symptoms = []  # a claim may wait for its first Pod
 
-    pod = _choose_stored_pod(answer.subject, observation)
-    defaults = _find_defaults(pod, causes)
-    return replace(
-        diagnosis, answer=answer, symptoms=symptoms, pods=observation.pods, stored_pod=pod, defaults=defaults
-    )
+    diagnosis.pods = observation.pods
+    diagnosis.stored_pod = _choose_stored_pod(answer.subject, observation)
+    diagnosis.defaults = _find_defaults(diagnosis.stored_pod, causes)
 
 
 def _choose_stored_pod(subject: Subject, observation: Observation) -> Any:
@@ -150,22 +149,19 @@ def _find_defaults(pod: Any, causes: Causes) -> set[DefaultedAmount]:
     return set()
 
 
-def _with_failure_notes(diagnosis: Diagnosis, observation: Observation, *, may_be_fixed: bool) -> Diagnosis:
+def _add_failure_notes(diagnosis: Diagnosis, observation: Observation, *, may_be_fixed: bool) -> None:
     """Mention an unfinished update and a back-off. A failure that the files may fix no longer counts as one."""
-    notes = list(diagnosis.notes)
     if progress := update_progress(observation.value):
-        notes.append(f"Its update is not finished. Pods: {progress}.")
-        notes += _advise_on_update(observation)
+        diagnosis.notes.append(f"Its update is not finished. Pods: {progress}.")
+        diagnosis.notes += _advise_on_update(observation)
 
-    retry = _find_retry(observation)
-    if retry is not None:
-        notes.append(_BACK_OFF)
+    diagnosis.retry = _find_retry(observation)
+    if diagnosis.retry is not None:
+        diagnosis.notes.append(_BACK_OFF)
 
-    symptoms = diagnosis.symptoms
     if may_be_fixed:
-        symptoms = [replace(symptom, is_failure=False) for symptom in symptoms]
-        notes.append("This is the state before the files are applied.")
-    return replace(diagnosis, symptoms=symptoms, notes=notes, retry=retry)
+        diagnosis.symptoms = [replace(symptom, is_failure=False) for symptom in diagnosis.symptoms]
+        diagnosis.notes.append("This is the state before the files are applied.")
 
 
 def _find_retry(observation: Observation) -> Retry | None:

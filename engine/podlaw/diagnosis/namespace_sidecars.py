@@ -92,12 +92,10 @@ def _find_warnings(
     """Check the namespaces again with their Namespace objects; return the warnings about sidecars by object."""
     answers = [diagnosis.answer for diagnosis in diagnoses]
     names = {answer.subject.namespace for answer in answers}
-    if inventory.is_everywhere or len(names) > _MAX_SINGLE_READS:
-        injecting = read_injecting_namespaces(inventory.cluster, "")
-    else:
-        injecting = {}
-        for name in sorted(names):
-            injecting |= read_injecting_namespaces(inventory.cluster, name)
+    scopes = [""] if inventory.is_everywhere or len(names) > _MAX_SINGLE_READS else sorted(names)
+    injecting: dict[str, Any] = {}
+    for scope in scopes:
+        injecting |= read_injecting_namespaces(inventory.cluster, scope)
     names &= injecting.keys()
     if not names:
         return {}

@@ -26,12 +26,12 @@ def _is_saved(subject: Subject) -> bool:
 
 
 def with_deaths(
-    answers: Sequence[Answer], documents: Documents, ask: Ask, *, is_audit: bool = False
+    answers: Sequence[Answer], documents: Documents, ask: Ask, workloads: SavedWorkloads | None = None
 ) -> Iterator[Answer]:
     """Yield the answers, with a warning for each death. Events and Nodes among the objects are evidence too.
 
-    :param is_audit: leave out the deaths that their workload has got over, as `why` does, and do not try the advice,
-        which an audit does not show. Without it, each death counts, because whoever saves a dead Pod asks about it.
+    An audit passes its ``workloads``. That leaves out the deaths which they have got over, as `why` does, and does not
+    try the advice, which an audit does not show. Otherwise each counts, because whoever saves a dead Pod asks about it.
     """
     units = {unit.name: unit for unit in documents.units}
     objects = [{**item.value, "kind": item.kind} for unit in documents.units for item in unit.state.objects]
@@ -39,8 +39,7 @@ def with_deaths(
     version = next((answer.verdict.kubernetes for answer in answers if answer.verdict is not None), "")
     versions = choose_versions(named=documents.kubernetes, server=version)
     causes = Causes(inventory, ask, version)
-    deaths = Deaths(inventory, causes, ask, versions, shipped_kinds(), tries_advice=not is_audit)
-    workloads = SavedWorkloads(documents.state.objects) if is_audit else None
+    deaths = Deaths(inventory, causes, ask, versions, shipped_kinds(), tries_advice=workloads is None)
 
     for answer in answers:
         unit = units[answer.unit]

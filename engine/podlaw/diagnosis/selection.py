@@ -92,7 +92,7 @@ def _is_current(item: Any, inventory: Inventory) -> bool:
 
 def custom_resources(words: Sequence[str], inventory: Inventory, kinds: Kinds) -> Iterator[Resource]:
     """Yield the resources of the custom workloads that a command line may name, among those in the table of kinds."""
-    names = set(_possible_custom_kinds(words))
+    names = {kind.lower().partition(".")[0] for kind in _unknown_kinds(words, NAMED)}
     for kind in kinds.by_group.values():
         singular = kind.name.lower()
         is_named = singular in names or f"{singular}s" in names
@@ -102,25 +102,18 @@ def custom_resources(words: Sequence[str], inventory: Inventory, kinds: Kinds) -
                     yield resource
 
 
-def _possible_custom_kinds(words: Sequence[str]) -> Iterator[str]:
-    """Yield what may be a custom kind, such as "rollouts" for ``rollouts.argoproj.io/web`` or ``jobs,rollouts``."""
-    for word in words:
-        kind_list = word.lower().partition("/")[0]
-        for name in kind_list.split(","):
-            if not any(resource.is_called(name) for resource in NAMED):
-                yield name.partition(".")[0]
-
-
-def other_resources(words: Sequence[str], known: Sequence[Resource], inventory: Inventory) -> Iterator[Resource]:
-    """Ask the cluster for the resources that a command line names, and that are neither built in nor ``known``."""
+def _unknown_kinds(words: Sequence[str], known: Sequence[Resource]) -> list[str]:
+    """Return the kinds on a command line that are none of the ``known`` ones, such as ``rollouts.argoproj.io``."""
     if any("/" in word for word in words):
         kinds = [word.partition("/")[0] for word in words]  # KIND/NAME KIND/NAME
     else:
         kinds = words[0].split(",")  # KIND,KIND NAME
+    return [kind for kind in dict.fromkeys(kinds) if not any(resource.is_called(kind) for resource in known)]
 
-    for kind in dict.fromkeys(kinds):
-        if any(resource.is_called(kind) for resource in (*NAMED, *known)):
-            continue
+
+def other_resources(words: Sequence[str], known: Sequence[Resource], inventory: Inventory) -> Iterator[Resource]:
+    """Ask the cluster for the resources that a command line names, and that are neither built in nor ``known``."""
+    for kind in _unknown_kinds(words, [*NAMED, *known]):
         if resource := inventory.custom_resource(kind):
             yield resource
 

@@ -37,7 +37,7 @@ def death_rows(question: Question, troubled: Collection[TroubledWorkload], files
         answers = list(single_answers(documents, question.options(side, cluster), ask))
 
         causes: dict[str, str] = {}
-        for answer in with_deaths(answers, documents, ask, is_audit=True):
+        for answer in with_deaths(answers, documents, ask, workloads):
             workload = workloads.workload_of(answer.subject.value)
             for warning in (finding for finding in answer.findings if finding.name == DIED):
                 cause = warning.explanation.more["beforeStep"]  # the warning without its advice
