@@ -1,9 +1,11 @@
 """Saves renewed tokens in the kubeconfig that the old ones came from.
 
 As in kubectl, the file is written in place, so it keeps its owner, mode and links, and may be mounted into a container.
+Comments, layout and all other fields stay as they are.
 """
 
 import fcntl
+import json
 import os
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
@@ -12,9 +14,11 @@ from pathlib import Path
 from time import sleep
 from typing import Any, Final
 
+import yaml
+from yaml.constructor import SafeConstructor
+
 from podlaw.cluster.errors import ClusterError
 from podlaw.cluster.kubeconfig import UserSource, no_connection, read_user
-from podlaw.cluster.token_edits import LayoutError, with_tokens
 from podlaw.termination import uninterrupted
 
 _SPARE_BYTES: Final = 16 * 1024
@@ -68,14 +72,14 @@ class TokenStore:
                 if is_contested:
                     raise self._not_renewed("is locked", f"If no kubectl is running, delete {self._lock_file}")
                 content = stream.readall()
-                with_tokens(content, self._source.name, {"id-token": "new ID", "refresh-token": "new refresh"})
+                _with_tokens(content, self._source.name, {"id-token": "new ID", "refresh-token": "new refresh"})
                 _grow(stream, len(content) + _SPARE_BYTES)
                 stream.truncate(len(content))
         except OSError as error:
             # Never advise a copy: renewing its tokens would end the login in the original.
             remedy = "Make that file writable, or log in again"
             raise self._not_renewed(f"cannot be written ({error.strerror})", remedy) from None
-        except LayoutError:
+        except _LayoutError:
             problem = "has an encoding or layout that podlaw cannot edit"
             raise self._not_renewed(problem, "To renew it, run `kubectl version` with the same context") from None
 
@@ -84,8 +88,8 @@ class TokenStore:
         try:
             with self._editing() as (stream, _):  # by now, a forgotten lock file must not cost the login
                 if self.read().get("refresh-token") == spent:
-                    _overwrite(stream, with_tokens(stream.readall(), self._source.name, tokens))
-        except (OSError, LayoutError) as error:
+                    _overwrite(stream, _with_tokens(stream.readall(), self._source.name, tokens))
+        except (OSError, _LayoutError) as error:
             reason = getattr(error, "strerror", "it has just changed")
             raise no_connection(f"the new tokens cannot be saved in {self._file} ({reason}): log in again") from None
 
@@ -137,3 +141,72 @@ def _write(stream: FileIO, data: bytes) -> None:
     while data:
         data = data[stream.write(data) :]
     os.fsync(stream)
+
+
+class _LayoutError(Exception):
+    """A kubeconfig that is written in a way that podlaw cannot edit."""
+
+
+def _with_tokens(content: bytes, user: str, tokens: Mapping[str, str]) -> bytes:
+    """Return a kubeconfig with new values in the ``auth-provider`` of a user who has a ``refresh-token``.
+
+    :raises _LayoutError: if the file is not in UTF-8, or the edit would not give these values.
+    """
+    try:
+        text = content.decode()
+        expected = {**_read_config(text, user), **tokens}
+        for key, token in tokens.items():
+            text = _set_field(text, _find_config(text, user), key, json.dumps(token))
+        if _read_config(text, user) == expected:
+            return text.encode()
+    except yaml.YAMLError, LookupError, TypeError, ValueError:
+        pass  # its message would quote the file, and so its secrets
+    raise _LayoutError
+
+
+def _read_config(text: str, user: str) -> Any:
+    return _construct(_find_config(text, user))
+
+
+def _find_config(text: str, user: str) -> Any:
+    """Return the YAML node with the settings of a user's ``auth-provider``."""
+    items = _fields(yaml.compose(text, yaml.SafeLoader))["users"].value
+    node = {str(_construct(_fields(item)["name"])): item for item in items}[user]
+    for key in ("user", "auth-provider", "config"):
+        node = _fields(node)[key]
+    return node
+
+
+def _construct(node: Any) -> Any:
+    constructor: Any = SafeConstructor()
+    return constructor.construct_document(node)
+
+
+def _fields(mapping: Any) -> dict[str, Any]:
+    """Return the nodes in a mapping by their keys, including those that ``<<`` merges into it."""
+    if not isinstance(mapping, yaml.MappingNode):
+        raise _LayoutError
+    SafeConstructor().flatten_mapping(mapping)
+    return {key.value: value for key, value in mapping.value}
+
+
+def _set_field(text: str, config: Any, key: str, literal: str) -> str:
+    old = _fields(config).get(key)
+    if old is None:
+        return _add_field(text, config, f'"{key}": {literal}')
+
+    end = old.end_mark.index
+    # Unlike the node, its token begins after any anchor, which other entries may refer to.
+    for token in yaml.scan(text, yaml.SafeLoader):
+        if isinstance(token, yaml.ScalarToken) and token.start_mark and token.end_mark and token.end_mark.index == end:
+            end = len(text[:end].rstrip())  # a block scalar includes the line breaks after it
+            return f"{text[: token.start_mark.index]}{literal}{text[end:]}"
+    return f"{text[:end]} {literal}{text[end:]}"  # nothing follows the colon
+
+
+def _add_field(text: str, config: Any, field: str) -> str:
+    """Insert a field before ``refresh-token``."""
+    start = {key.value: key.start_mark for key, _ in config.value}["refresh-token"]
+    line_break = "\r\n" if "\r\n" in text else "\n"
+    separator = ", " if config.flow_style else line_break + " " * start.column
+    return f"{text[: start.index]}{field}{separator}{text[start.index :]}"

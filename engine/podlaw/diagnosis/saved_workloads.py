@@ -11,18 +11,28 @@ An audit leaves out a failure that is over:
 - An event about a Pod that could not be created is over if the workload has all its Pods, or has created one since.
 """
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable
-from typing import Any
+from datetime import datetime, timedelta
+from typing import Any, Final
 
 from podlaw.diagnosis.inventory import controller_of, created_at, revision_of, uid_of
-from podlaw.diagnosis.same_work import are_replicas, fits_schedule, task_of
 from podlaw.diagnosis.symptoms import Symptom, has_failed, has_succeeded, is_scaled_to_zero
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.objects.names import ObjectName, object_name, scheduled_time, workload_name
 from podlaw.manifests.objects.pod_groups import condition, is_active
 from podlaw.manifests.objects.workloads import subjects_of
 from podlaw.manifests.units.subjects import POD, Subject
+
+_INDEX: Final = ("metadata", "labels", "batch.kubernetes.io/job-completion-index")
+_ARGO_STEP: Final = ("metadata", "annotations", "workflows.argoproj.io/node-name")
+_ARGO_ATTEMPT: Final = re.compile(r"\(\d+\)$")
+_OWNERS_OF_ONE_TASK: Final = ("Job", "CronJob", "TaskRun")
+
+_CLOCK_SKEW: Final = timedelta(days=1)
+_MAX_DELAY: Final = timedelta(days=366)
+"""A CronJob that was suspended starts its last missed run when it is resumed."""
 
 
 class SavedWorkloads:
@@ -54,10 +64,10 @@ class SavedWorkloads:
         """Return the Pods that are ready in place of a Pod, or that have done its work after it."""
         workload = self.workload_of(pod)
         siblings = self._pods[workload]
-        task = task_of(pod, workload.kind)
+        task = _task_of(pod, workload.kind)
         if task is None:
-            return [other for other in siblings if _is_ready(other) and are_replicas(pod, other)]
-        attempts = [other for other in siblings if task_of(other, workload.kind) == task]
+            return [other for other in siblings if _is_ready(other) and _are_replicas(pod, other)]
+        attempts = [other for other in siblings if _task_of(other, workload.kind) == task]
         return [other for other in attempts if _is_running_retry(other, pod) or self._has_succeeded_after(other, pod)]
 
     def has_job_succeeded_since(self, death: Symptom) -> bool:
@@ -99,7 +109,7 @@ class SavedWorkloads:
         scheduled = scheduled_time(job_name.name)
         if scheduled is None:
             return False
-        return cron_job in self._by_name or fits_schedule(created_at(pod), scheduled)
+        return cron_job in self._by_name or _fits_schedule(created_at(pod), scheduled)
 
     def _has_succeeded_after(self, other: Any, pod: Any) -> bool:
         if not has_succeeded(other) or created_at(other) <= created_at(pod):
@@ -115,3 +125,28 @@ def _is_running_retry(other: Any, pod: Any) -> bool:
 
 def _is_ready(pod: Any) -> bool:
     return is_active(pod) and bool(condition(pod, "Ready"))
+
+
+def _task_of(pod: Any, owner_kind: str) -> str | None:
+    """Return a key that all attempts at one task of an owner share; None if the Pod does not show its task.
+
+    Two Pods of an indexed Job are attempts at the same *task* if they have the same completion index. So are the Pods
+    of the Argo Workflows steps ``build(0)`` and ``build(1)``, but not those of ``build(0)`` and ``test(0)``.
+    """
+    if owner_kind in _OWNERS_OF_ONE_TASK:
+        return text_at(pod, *_INDEX)
+    return _ARGO_ATTEMPT.sub("", text_at(pod, *_ARGO_STEP)) or None
+
+
+def _are_replicas(pod: Any, other: Any) -> bool:
+    """Whether one Pod can stand in for another of its owner. The steps of a workflow cannot."""
+    if text_at(pod, "spec", "restartPolicy") in ("", "Always"):
+        return True
+    # Some operators restart their replicas themselves. They give each group of replicas one prefix.
+    prefix = text_at(pod, "metadata", "generateName")
+    return bool(prefix) and prefix == text_at(other, "metadata", "generateName")
+
+
+def _fits_schedule(created: str, scheduled: datetime) -> bool:
+    """Whether a Pod with this ``creationTimestamp`` can belong to the run of that time."""
+    return (scheduled - _CLOCK_SKEW).isoformat() <= created <= (scheduled + _MAX_DELAY).isoformat()

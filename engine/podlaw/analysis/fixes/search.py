@@ -1,6 +1,7 @@
 """Searches for the least harmful change of amounts that solves all rejections of an object.
 
 A best-first search finds most solutions. If it fails, brute force is tried. The solution is then made smaller.
+For rules that do not say which amount passes, as much of each cut as possible is taken back.
 
 The number of trials is limited. If a bound applies to the sum of several containers, the search can therefore miss a
 fix, or propose a larger change than is needed. It can also miss a fix if several rules restrict one value.
@@ -9,18 +10,25 @@ For a house rule without ``atMost``, it lowers only resources that ``explain`` o
 more than eight amounts must fall, and miss the best value if the rule allows only some, such as multiples of 256Mi.
 """
 
-from collections.abc import Container, Iterator
+from collections import defaultdict
+from collections.abc import Callable, Container, Iterator
+from fractions import Fraction
 from itertools import product
+from math import ceil, floor
 from typing import Final, NamedTuple
 
-from podlaw.analysis.fixes.amounts import AmountPath, AmountValues
+from podlaw.analysis.fixes.amounts import AmountPath, AmountValues, direction, values_by_path
 from podlaw.analysis.fixes.best_first import BestFirstSearch
 from podlaw.analysis.fixes.candidates import MAX_HOLDERS
 from podlaw.analysis.fixes.costs import CostModel
+from podlaw.analysis.fixes.notation import in_units_of
 from podlaw.analysis.fixes.rejections import RejectionLog
-from podlaw.analysis.fixes.shallow_cuts import shallowest
 from podlaw.analysis.fixes.trials import Trials
 from podlaw.analysis.fixes.whole_amounts import in_whole_amounts
+from podlaw.engine.values import resource_lists
+from podlaw.engine.values.functions import quantity_of
+from podlaw.engine.values.quantity import Quantity, parse
+from podlaw.engine.values.scaling import THREE_DIGITS, scaled, units_of
 from podlaw.engine.verdict import Finding
 from podlaw.manifests.json_path import at
 
@@ -32,6 +40,11 @@ MAX_READ: Final = 50_000
 
 MAX_COMBINATIONS: Final = 2500
 """The most combinations of amounts of one resource that are tried if nothing else helps."""
+
+_MAX_SINGLE: Final = 8
+"""The most cuts that are also tried one by one."""
+_MAX_HALVINGS: Final = 20
+_MAX_BISECTIONS: Final = 40
 
 
 class SearchResult(NamedTuple):
@@ -91,7 +104,7 @@ def _minimize(trials: Trials, log: RejectionLog, changes: AmountValues) -> Amoun
     """Return a solution that changes no more than it must; None if it has too many cuts to find that out."""
     needed = _drop_redundant(log, changes)
     if any(map(_hides_bound, log.findings)):  # the search had to guess, so it may have cut too deep
-        return shallowest(trials, needed)
+        return _make_cuts_shallow(trials, needed)
     return needed
 
 
@@ -112,3 +125,76 @@ def _hides_bound(finding: Finding) -> bool:
     if finding.rule.house:
         return "atMost" not in finding.explanation
     return not (finding.field or finding.explanation)
+
+
+def _make_cuts_shallow(trials: Trials, changes: AmountValues) -> AmountValues | None:
+    """Return the changes with each cut as small as it can be; None if there are too many to find that out.
+
+    Equal cuts move together, as a request and its limit must; then each moves alone. The search is a bisection, so it
+    assumes that the amounts that pass have no gaps.
+    """
+    groups: dict[object, list[AmountPath]] = defaultdict(list)
+    for amount, text in changes.items():
+        if direction(trials.effective(amount), text) in ("lower", "remove"):
+            groups[amount.resource, quantity_of(text)].append(amount)
+    if len(groups) > _MAX_SINGLE:
+        return None
+
+    rounds = list(groups.values())
+    singles = [[amount] for group in rounds for amount in group]
+    if 1 < len(singles) <= _MAX_SINGLE:
+        rounds += singles
+    for group in rounds:
+        changes = _take_back_cut(trials, changes, [amount for amount in group if amount in changes])
+    return changes
+
+
+def _take_back_cut(trials: Trials, changes: AmountValues, group: list[AmountPath]) -> AmountValues:
+    """Return the changes with some amounts at the highest common value that passes; none exceeds its old value."""
+    if not group:
+        return changes
+    before = {amount: parse(trials.effective(amount)) for amount in group}
+
+    def cut_to(level: Quantity) -> AmountValues:
+        kept = {amount: text for amount, text in changes.items() if amount not in before}
+        cut = (amount for amount in group if level < before[amount])
+        return kept | {amount: in_units_of(level.text, [trials.effective(amount)]) for amount in cut}
+
+    def passes(level: Quantity) -> bool:
+        return not trials.rejections(trials.verdict(cut_to(level)))
+
+    top = max(before.values())
+    if passes(top):
+        return cut_to(top)
+
+    values = values_by_path(trials.verdict(changes))
+    after_cut = quantity_of(changes[group[0]] or values.get(group[0].path, ""))
+    low = after_cut
+    if low is None:  # the cut removes the amount, but the bisection needs a value that passes
+        halves = (scaled(top, Fraction(1, 2**times)) for times in range(1, _MAX_HALVINGS))
+        low = next(filter(passes, halves), None)
+    if low is None or low >= top:
+        return changes
+    best = _find_highest_passing(low, top, passes)
+    return changes if best == after_cut else cut_to(best)
+
+
+def _find_highest_passing(low: Quantity, top: Quantity, passes: Callable[[Quantity], bool]) -> Quantity:
+    """Return the highest amount below ``top`` that passes, in its units; ``low`` passes, and ``top`` does not."""
+    high = top.exact
+    # Bisect in ever smaller units, until the result has three digits.
+    for unit in units_of(top):
+        passing = floor(low.exact / unit.exact)
+        failing = ceil(high / unit.exact)
+        for _ in range(_MAX_BISECTIONS):
+            if failing - passing <= 1:
+                break
+            middle = (passing + failing) // 2
+            level = resource_lists.product(unit, middle)
+            if passes(level):
+                passing, low = middle, level
+            else:
+                failing, high = middle, level.exact
+        if passing >= THREE_DIGITS:
+            break
+    return low

@@ -15,7 +15,6 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.analysis.fixes.amounts import AmountPath, AmountValues, Holder, ResourceList, direction, values_by_path
 from podlaw.analysis.fixes.preferences import FixRules, Harm
-from podlaw.analysis.fixes.typos import find_corrections
 from podlaw.analysis.orders import decisive_orders
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.facts import FactSchema
@@ -80,14 +79,33 @@ class Trials:
         self.values_of_other_objects = self._collect_other_values(schema)
 
         self._verdicts: dict[frozenset[tuple[AmountPath, str]], Verdict] = {frozenset(): verdict}
-        self.corrections, self.guessed = find_corrections(self.rules, self.object, self.resource_lists, verdict)
+        self.corrections: AmountValues = {}
+        self.guessed: set[AmountPath] = set()
+        self._correct_typos(verdict)
         # An invalid quantity hides all other rejections, so look again once it is corrected.
-        revealed = find_corrections(self.rules, self.object, self.resource_lists, self.verdict({}))
-        self.corrections |= revealed.texts
-        self.guessed |= revealed.guessed
+        self._correct_typos(self.verdict({}))
 
         self.baseline = self.verdict({})
         self._baseline_values = values_by_path(self.baseline)
+
+    def _correct_typos(self, verdict: Verdict) -> None:
+        """Note what was meant by each amount that is invalid, or whose resource the verdict rejects."""
+        rejected_resources = {finding.explanation.get("resource") for finding in verdict.refusals + verdict.unreported}
+        guesses_by_path = {
+            finding.explanation.get("at"): finding.explanation["meant"]
+            for finding in verdict.findings
+            if "meant" in finding.explanation
+        }
+
+        for resource_list in self.resource_lists:
+            for amount, text in resource_list.texts_in(self.object).items():
+                if amount.resource not in rejected_resources and quantity_of(text) is not None:
+                    continue
+                if guess := guesses_by_path.get(amount.path):
+                    self.guessed.add(amount)
+                    self.corrections[amount] = guess
+                else:
+                    self.corrections[amount] = self.rules.meant(amount.resource, text)
 
     def verdict(self, changes: AmountValues) -> Verdict:
         """Return the verdict on the changed object; it is a rejection if Kubernetes rejects the object in any order."""
