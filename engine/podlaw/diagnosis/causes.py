@@ -29,7 +29,8 @@ class Causes:
     """Explains symptoms with the rules."""
 
     def __init__(self, inventory: Inventory, ask: Ask, kubernetes: str) -> None:
-        self._ask = ask
+        self.inventory = inventory
+        self.ask = ask
         self._kubernetes = kubernetes
         self.room = NodeRoom(inventory, ask, kubernetes)
 
@@ -62,7 +63,7 @@ class Causes:
     def _ask_about(self, pod: Any, question: str) -> Any:
         """Ask a question about a Pod, and return the conclusion of the same name."""
         settings = pb.EvaluateRequest(kubernetes=self._kubernetes, question=question)
-        verdict = self._ask(request_with({"pod": {**pod, "status": {}}}, settings)).verdict
+        verdict = self.ask(request_with({"pod": {**pod, "status": {}}}, settings)).verdict
         return read_conclusion(verdict, question, {})
 
     def _find_causes(self, symptom: Symptom) -> Iterator[str]:

@@ -27,7 +27,7 @@ from podlaw.diagnosis.causes import Causes
 from podlaw.diagnosis.conclusions import DeathConclusions, Probe, Proposal
 from podlaw.diagnosis.death_list import DeathList
 from podlaw.diagnosis.diagnoses import Diagnosis, with_manager_notes
-from podlaw.diagnosis.inventory import Inventory, controller_of, created_at, name_of, revision_of, uid_of
+from podlaw.diagnosis.inventory import controller_of, created_at, name_of, revision_of, uid_of
 from podlaw.diagnosis.node_evidence import NodeEvidence
 from podlaw.diagnosis.overlaps import merge_related_deaths
 from podlaw.diagnosis.owners import owners_of
@@ -43,7 +43,7 @@ from podlaw.manifests.objects.workloads import subjects_of
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject, container_names
 from podlaw.messages.requests.cluster_versions import ClusterVersions
-from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
+from podlaw.workloads.answer import Answer, RefusedQuestion
 
 _REVISION: Final = ("metadata", "labels", "controller-revision-hash")
 _TEMPLATE: Final = ("spec", "template", "spec")
@@ -64,22 +64,13 @@ class _Investigation(NamedTuple):
 class Deaths:
     """Adds causes and advice to the evictions and kills among the symptoms. Advice that is shown has to be tried."""
 
-    def __init__(  # noqa: PLR0913 - the option is named
-        self,
-        inventory: Inventory,
-        causes: Causes,
-        ask: Ask,
-        versions: ClusterVersions,
-        kinds: Kinds,
-        *,
-        tries_advice: bool = True,
-    ) -> None:
+    def __init__(self, causes: Causes, versions: ClusterVersions, kinds: Kinds, *, tries_advice: bool = True) -> None:
         self._tries_advice = tries_advice
-        self._inventory = inventory
+        self._inventory = causes.inventory
         self._causes = causes
         self._kinds = kinds
-        self._nodes = NodeEvidence(inventory, ask, versions)
-        self._trials = WorkloadTrials(inventory, causes.room, ask, versions.control_plane.minor, kinds)
+        self._nodes = NodeEvidence(causes.inventory, causes.ask, versions)
+        self._trials = WorkloadTrials(causes.inventory, causes.room, causes.ask, versions.control_plane.minor, kinds)
 
     def explain(self, diagnosis: Diagnosis, unit: Documents) -> Diagnosis:
         """Return the diagnosis with advice for each death, and with notes on where to make changes."""

@@ -25,7 +25,7 @@ from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.manifests.objects.pod_groups import condition
 from podlaw.manifests.objects.rollouts import update_progress
 from podlaw.manifests.units.subjects import CLAIM, EXCEEDED_QUOTA, POD, Subject
-from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
+from podlaw.workloads.answer import Answer, Ask, RefusedQuestion, changes_of, with_changes
 
 _BACK_OFF: Final = "The controller waits longer after each rejection, and does not notice when a quota has room again."
 
@@ -186,9 +186,9 @@ def _advise_on_update(observation: Observation) -> list[str]:
 def _warn_about_patch(answer: Answer, observation: Observation, causes: Causes) -> Iterator[str]:
     """Yield a warning if the patch that fixes a rejection raises a request for which the nodes may have no room."""
     subject = answer.subject
-    patch = {change.path: change.after for finding in answer.findings for change in finding.changes}
-    if not patch or subject.kind != POD or subject.source is not None:
+    if not changes_of(answer) or subject.kind != POD or subject.source is not None:
         return
+    patched = with_changes(subject, answer.findings).value
     with suppress(RefusedQuestion):  # a Pod or Node is malformed
-        if warning := warn_about_room(subject, patch, observation.pods, causes.room):
+        if warning := warn_about_room(subject, patched, observation.pods, causes.room):
             yield warning

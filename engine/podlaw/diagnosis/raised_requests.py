@@ -1,6 +1,6 @@
 """Says whether the update that follows a patch with a higher request may have no room on the nodes."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any, Final
 
 from podlaw.diagnosis.inventory import created_at
@@ -13,18 +13,15 @@ from podlaw.workloads.advice import size_of
 _NODE_NAME: Final = ("spec", "nodeName")
 
 
-def warn_about_room(template: Subject, patch: Mapping[str, str], pods: Sequence[Any], room: NodeRoom) -> str:
+def warn_about_room(template: Subject, patched: Any, pods: Sequence[Any], room: NodeRoom) -> str:
     """Return the warning about a patch of a Pod template, "" if it raises no request or the update has room.
 
-    ``patch`` has the new amounts by their paths, and ``pods`` are all Pods of the workload.
+    ``patched`` is the Pod with the new amounts, and ``pods`` are all Pods of the workload.
     """
     placed_pods = [pod for pod in pods if text_at(pod, *_NODE_NAME)]
     if template.owner is None or not placed_pods:
         return ""
 
-    patched = template.value
-    for path, amount in patch.items():
-        patched = changed(patched, steps_of(path), amount or None)
     newest = max(placed_pods, key=created_at)
     if _with_requests_of(patched, newest) == newest:
         return ""

@@ -39,7 +39,7 @@ def with_deaths(
     version = next((answer.verdict.kubernetes for answer in answers if answer.verdict is not None), "")
     versions = choose_versions(named=documents.kubernetes, server=version)
     causes = Causes(inventory, ask, version)
-    deaths = Deaths(inventory, causes, ask, versions, shipped_kinds(), tries_advice=workloads is None)
+    deaths = Deaths(causes, versions, shipped_kinds(), tries_advice=workloads is None)
 
     for answer in answers:
         unit = units[answer.unit]

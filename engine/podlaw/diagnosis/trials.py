@@ -78,18 +78,17 @@ class WorkloadTrials:
         if shortages := self._room.shortages_after(new_pod, old_pod):
             resources = " and ".join(shortage.resource for shortage in shortages)
             notes.append(_shortage_note(text_at(new_pod, "spec", "nodeName"), resources))
-        elif warning := self._warn_about_update(advice.proposals, origin):
+        elif warning := self._warn_about_update(answer.subject.value, origin):
             notes.append(warning)
         notes += _notes_on_side_effects(old_pod, answer)
         return replace(advice, template=origin.template, notes=tuple(notes))
 
-    def _warn_about_update(self, proposals: Sequence[Proposal], origin: PodSource) -> str:
+    def _warn_about_update(self, patched: Any, origin: PodSource) -> str:
         """Return why the update may have no room, although one new Pod fits in the place of the dead one."""
         if origin.template.owner is None or origin.workload is None:
             return ""
-        patch = {proposal.path: proposal.new for proposal in proposals}
         pods = Observation(origin.workload, self._inventory).pods
-        return warn_about_room(origin.template, patch, pods, self._room)
+        return warn_about_room(origin.template, patched, pods, self._room)
 
     def _evaluate_change(self, proposals: Sequence[Proposal], origin: PodSource, unit: Documents) -> Answer | None:
         """Evaluate the changed workload as an update, and return the answer about its Pod."""
