@@ -26,7 +26,7 @@ class _Counter:
     """Counts parts in a process of the cluster."""
 
     def __init__(self, question: Question, parts: Sequence[Part], folder: Path) -> None:
-        """Load the rules; the names of files are relative to ``folder``."""
+        """The names of files are relative to ``folder``. The question has loaded the rules on its arrival."""
         self._answers = Answers(question)
         self._parts = parts
         self._folder = folder
