@@ -102,3 +102,20 @@ def test_an_input_that_is_a_map_with_too_many_entries_is_an_error(tmp_path):
 
     with pytest.raises(RequestError, match=r"zones.* must be an object of at most 10000 values"):
         policy.evaluate(Request({"thing": {}, "zones": {**zones, "one-more": "a"}}))
+
+
+@pytest.mark.parametrize(
+    ("type_", "value", "field"),
+    [
+        ("text", 3, "zones"),
+        ("optional quantity", "large", "zones"),
+        ("map of text", {"a": 3}, "zones[a]"),
+        ("map of text", dict.fromkeys(map(str, range(10_001)), "a"), "zones"),
+    ],
+    ids=["text", "quantity", "entry", "too many"],
+)
+def test_an_error_in_an_input_that_is_no_object_names_that_input(tmp_path, type_, value, field):
+    facts = FACTS.replace("inputs:\n", f"inputs:\n  zones: {{type: {type_}, about: The zones.}}\n")
+    with pytest.raises(RequestError) as caught:
+        load(tmp_path, "quantity", facts).evaluate(Request({"thing": {}, "zones": value}))
+    assert [violation.field for violation in caught.value.violations] == [field]

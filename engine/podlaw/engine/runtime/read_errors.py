@@ -67,7 +67,7 @@ class ReadErrors(msgspec.Struct):
     def too_many(self, record: FactRecord, field_steps: Steps, expected: str) -> None:
         """Record a list or map with too many entries."""
         path = format_steps(field_steps)
-        violation = FieldViolation(f"{record.root}.{record.at((path,))}", f"must be {expected}", "TOO_MANY")
+        violation = FieldViolation(record.in_request(record.at((path,))), f"must be {expected}", "TOO_MANY")
         self.oversized += (OversizedField(record.kind, path, violation),)
 
     def refuse(self, record: FactRecord, field_steps: Steps, key: str | None, message: str, shown: str = "") -> None:
@@ -78,7 +78,7 @@ class ReadErrors(msgspec.Struct):
         path = record.at((format_steps(field_steps),), key)
         problem = f"is not a quantity: {shown or message}"
         if not self.refused_stage:
-            self.invalid[FieldViolation(f"{record.root}.{path}", problem)] = None
+            self.invalid[FieldViolation(record.in_request(path), problem)] = None
             return
 
         steps = self.steps.get(record, ()) + field_steps
