@@ -170,6 +170,15 @@ def test_as_many_objects_as_the_limit(podlaw, tmp_path, monkeypatch, text):
     assert podlaw("evaluate", "-f", tmp_path).status == 0
 
 
+@pytest.mark.parametrize(("items", "error"), [(3, "items[2]: is not an object"), (4, "above 3 objects")])
+def test_too_many_items_that_are_no_objects_get_one_error(podlaw, tmp_path, monkeypatch, items, error):
+    monkeypatch.setattr(documents, "MAX_OBJECTS", 3)
+    (tmp_path / "a.yaml").write_text(f"kind: List\nitems: {[1] * items}")
+    ran = podlaw("evaluate", "-f", tmp_path / "a.yaml")
+    assert error in ran.err
+    assert ("is not an object" in ran.err) == (items == 3)
+
+
 @pytest.mark.parametrize("command", ["evaluate", "audit"])
 @pytest.mark.parametrize("name", ["POD.YAML", "pod.Yml", "pod.JSON"])
 def test_an_extension_in_capitals(podlaw, tmp_path, command, name):
