@@ -62,6 +62,15 @@ def for_all_clusters(path, generator=None, **source):
     return {"apps/web.yaml": dump(manifest("argoproj.io/v1alpha1", "ApplicationSet", "web", "argocd", spec))}
 
 
+def by_reference(source_kind):
+    """Return a HelmRelease whose chart is defined by a HelmChart."""
+    source = {"chart": "./charts/web", "sourceRef": {"kind": source_kind, "name": "flux-system"}}
+    helm_chart = manifest("source.toolkit.fluxcd.io/v1", "HelmChart", "web", "flux-system", source)
+    spec = {"chartRef": {"kind": "HelmChart", "name": "web", "namespace": "flux-system"}}
+    helm_release = manifest("helm.toolkit.fluxcd.io/v2", "HelmRelease", "web", "shop", spec)
+    return {"apps/source.yaml": dump(git_repository(), helm_chart), "apps/web.yaml": dump(helm_release)}
+
+
 def moving_the_template(path, files=None):
     return Case(
         TENANT_TEMPLATE | (files or {}) | flux(path, targetNamespace="shop"),
@@ -143,6 +152,17 @@ RENDERED = {
         SHOP | chart() | release(valuesFrom=FROM_CONFIG_MAP),
         "apps/web.yaml",
         release(valuesFrom=FROM_CONFIG_MAP, targetNamespace="blog"),
+    ),
+    **{
+        f"a HelmRelease in {namespace or 'no namespace'} has no targetNamespace": Case(
+            SHOP | chart() | release(namespace, valuesFrom=FROM_CONFIG_MAP),
+            "apps/web.yaml",
+            release(namespace, valuesFrom=FROM_CONFIG_MAP, targetNamespace="blog"),
+        )
+        for namespace in ("", "blog")
+    },
+    "a HelmRelease refers to a HelmChart": Case(
+        SHOP | chart() | by_reference("GitRepository"), "apps/web.yaml", by_reference("HelmRepository")
     ),
     "a HelmRelease has post renderers": Case(
         SHOP | chart() | release(postRenderers=[{"kustomize": sized("2Gi")}]), "apps/web.yaml", release(suspend=True)
@@ -355,6 +375,17 @@ def test_a_chart_of_somebody_else_keeps_its_question_mark(repository):
     ran = repository(SHOP | release(chart_settings=registry, values={"memory": "8Gi"}))
     assert "? HelmRelease shop/web" in ran.out
     assert ran.status == 0
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(
+    ("default", "deployed", "outcome"), [("8Gi", "256Mi", "admitted"), ("256Mi", "8Gi", "rejected")]
+)
+def test_a_chart_of_applications_counts_only_with_its_deployed_values(repository, default, deployed, outcome):
+    child = argo("charts/web", helm={"values": "memory: {{ .Values.memory }}"})["apps/web.yaml"]
+    root = {"root/Chart.yaml": chart()["charts/web/Chart.yaml"], "root/values.yaml": f"memory: {default}"}
+    root |= {"root/templates/web.yaml": child} | argo("root", "argocd", helm={"values": f"memory: {deployed}"})
+    assert outcomes(repository(SHOP | chart() | root, "-o", "json")) == [outcome]
 
 
 @pytest.mark.renderers

@@ -12,6 +12,7 @@ from functools import cache
 from itertools import chain
 from pathlib import Path
 
+from podlaw.manifests.json_path import text_at
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
 from podlaw.manifests.problems.notices import UNAPPLIED_PATCH, Notice
 from podlaw.manifests.units.subjects import Subject
@@ -59,6 +60,8 @@ class DeployerGaps:
                 # A piped deployer, or one that names the upstream of a fork, costs ticks but fails no run.
                 if target.may_be_own_source and deployer.subject.file != STANDARD_INPUT:
                     unread += held
+            if not is_deployer(deployer.subject) and not text_at(deployer.subject.value, "spec", "targetNamespace"):
+                unread = [item._replace(namespace=EVERYWHERE) for item in unread]  # a HelmRelease itself may be moved
             if unread:
                 self._note_gap(deployer, unread)
                 files.update(item.file for item in unread)
