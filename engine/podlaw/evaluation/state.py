@@ -1,8 +1,9 @@
 """What the steps of a call pass on to each other, and to the checks."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
 from typing import Any, Final, NamedTuple
+
+import msgspec
 
 from podlaw.analysis.handover import IsCancelled, PlacedPod
 from podlaw.engine import Policy, Request
@@ -19,14 +20,13 @@ _EMPTY: Final = Request({})
 type RunRules = Callable[[Call], pb.EvaluateResponse]
 
 
-@dataclass(slots=True)
-class InjectorSigns:
+class InjectorSigns(msgspec.Struct):
     """What the rule about sidecars reads of a request, but admission does not: metadata about injectors, by input."""
 
     metadata: dict[str, dict[str, Any]]
     is_stored: bool
     uses_host_network: bool = False
-    sidecars: list[dict[str, Any]] = field(default_factory=list)
+    sidecars: list[dict[str, Any]] = []
     """The name and image of each container that is named like an injected one."""
     has_namespace: bool = True
 
@@ -45,8 +45,7 @@ class Admission(NamedTuple):
     verdict: Verdict
 
 
-@dataclass(slots=True)
-class Call:
+class Call(msgspec.Struct):
     """One call, as far as the steps have got. Each step adds its results; copying them would slow small calls down."""
 
     message: pb.EvaluateRequest
@@ -56,13 +55,13 @@ class Call:
     node_objects: NodeObjects | None
     evaluate: Callable[[pb.EvaluateRequest], pb.EvaluateResponse]
     """Answers another request with the same rules and the same cache."""
-    recall: Callable[[Call, RunRules], pb.EvaluateResponse] | None = field(default=None, kw_only=True)
+    recall: Callable[[Call, RunRules], pb.EvaluateResponse] | None = None
     """Returns the result of the rules from the response cache, and runs them if it is not there."""
 
     # From step 1:
     request: Request = _EMPTY
     """While the rules run, it may lack the fields that no rule reads."""
-    skipped: list[Skipped] = field(default_factory=list)
+    skipped: list[Skipped] = []
     versions: ClusterVersions = DEFAULT_VERSIONS
     injector_signs: InjectorSigns | None = None
     unknown_fields: Sequence[Misspelling] = ()

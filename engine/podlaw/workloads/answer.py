@@ -4,10 +4,13 @@ import json
 import re
 from collections.abc import Callable, Iterable, Sequence
 from copy import deepcopy
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from itertools import islice
 from typing import TYPE_CHECKING, Any, Final, Protocol
 
+import msgspec
+
+from podlaw.engine.values.records import Record
 from podlaw.engine.verdict import Outcome, list_undecided_errors
 from podlaw.evaluation.doubts.withdrawal import withdraw_rejection
 from podlaw.manifests.json_path import changed, is_below, steps_of
@@ -68,8 +71,7 @@ AFTER_ERROR: Final = "part of the input cannot be read, and may contain LimitRan
 """Why nothing counts as admitted after an error of reading."""
 
 
-@dataclass(frozen=True, slots=True, eq=False)
-class Answer:
+class Answer(Record, frozen=True, eq=False):
     """The answer for one subject: a verdict, or the errors of the request as pairs of a field and a text.
 
     - ``orders`` has the answers for other orders of its LimitRanges, if requested.
@@ -90,21 +92,21 @@ class Answer:
     subject: Subject
     limit_ranges: list[Subject]
     verdict: pb.Verdict | None
-    errors: list[tuple[str, str]] = field(default_factory=list)
+    errors: list[tuple[str, str]] = msgspec.field(default_factory=list)
     orders: pb.Orders | None = None
-    quotas: list[Subject] = field(default_factory=list)
-    later: list[pb.Answer] = field(default_factory=list)
+    quotas: list[Subject] = msgspec.field(default_factory=list)
+    later: list[pb.Answer] = msgspec.field(default_factory=list)
     why_not_checked: str = ""
     unit: str = ""
     after_changes: pb.Verdict | None = None
     without_cuts: pb.Verdict | None = None
     version: Version | None = None
-    sidecar_warnings: list[pb.Finding] = field(default_factory=list)
-    doubt: str = field(default="", repr=False, kw_only=True)
-    may_count_twice: bool = field(default=False, repr=False, kw_only=True)
-    shared_findings: frozenset[str] = field(default=frozenset(), repr=False, kw_only=True)
-    fails_for_doubt: bool = field(default=False, repr=False, kw_only=True)
-    is_past: bool = field(default=False, repr=False, kw_only=True)
+    sidecar_warnings: list[pb.Finding] = msgspec.field(default_factory=list)
+    doubt: str = ""
+    may_count_twice: bool = False
+    shared_findings: frozenset[str] = frozenset()
+    fails_for_doubt: bool = False
+    is_past: bool = False
 
     @property
     def outcome(self) -> Outcome:

@@ -1,7 +1,7 @@
 """Doubts the Kubernetes version that has answered: a kubelet is older, or the rules lack the real version."""
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
+from copy import replace
 from typing import Final
 
 from podlaw.engine import RequestError

@@ -10,7 +10,7 @@ If Kustomize cannot build a folder in this way, what podlaw has read stays, and 
 
 from collections import Counter, defaultdict
 from collections.abc import Container, Iterable, Iterator, Sequence
-from dataclasses import replace
+from copy import replace
 from itertools import count
 from pathlib import Path
 from typing import Final, NamedTuple
