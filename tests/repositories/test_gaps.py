@@ -71,6 +71,11 @@ def by_reference(source_kind):
     return {"apps/source.yaml": dump(git_repository(), helm_chart), "apps/web.yaml": dump(helm_release)}
 
 
+def with_a_copy(path, namespace):
+    copy = flux_kustomization("copy", path, targetNamespace=namespace, nameSuffix="-b")
+    return {"apps/web.yaml": dump(git_repository(), flux_kustomization("web", "web"), copy)}
+
+
 def moving_the_template(path, files=None):
     return Case(
         TENANT_TEMPLATE | (files or {}) | flux(path, targetNamespace="shop"),
@@ -163,6 +168,9 @@ RENDERED = {
     },
     "a HelmRelease refers to a HelmChart": Case(
         SHOP | chart() | by_reference("GitRepository"), "apps/web.yaml", by_reference("HelmRepository")
+    ),
+    "a folder is deployed again under other names": Case(
+        SHOP | overlay("web", web()) | with_a_copy("web", "shop"), "apps/web.yaml", with_a_copy("web", "blog")
     ),
     "a HelmRelease has post renderers": Case(
         SHOP | chart() | release(postRenderers=[{"kustomize": sized("2Gi")}]), "apps/web.yaml", release(suspend=True)
@@ -386,6 +394,13 @@ def test_a_chart_of_applications_counts_only_with_its_deployed_values(repository
     root = {"root/Chart.yaml": chart()["charts/web/Chart.yaml"], "root/values.yaml": f"memory: {default}"}
     root |= {"root/templates/web.yaml": child} | argo("root", "argocd", helm={"values": f"memory: {deployed}"})
     assert outcomes(repository(SHOP | chart() | root, "-o", "json")) == [outcome]
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("name", "status"), [("web", 1), ("other", 0)])
+def test_a_renamed_namesake_from_another_folder_is_a_gap(repository, name, status):
+    files = SHOP | overlay("web", web()) | overlay("copy", web(name=name)) | with_a_copy("copy", "shop")
+    assert repository(files).status == status
 
 
 @pytest.mark.renderers

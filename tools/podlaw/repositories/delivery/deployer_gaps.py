@@ -7,8 +7,9 @@ Suppose that a HelmRelease in ``shop`` takes values from a ConfigMap. Its chart 
 that a rejection shows, but no workload of that chart counts as admitted. The gap holds workloads in ``shop``.
 """
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from functools import cache
+from functools import cache, cached_property
 from itertools import chain
 from pathlib import Path
 
@@ -20,6 +21,7 @@ from podlaw.repositories.delivery.deployed import Deployed, Deployer, list_possi
 from podlaw.repositories.delivery.patched_children import may_move, may_patch
 from podlaw.repositories.deployers.gitops import (
     MOVING_SETTINGS,
+    RENAMING_SETTINGS,
     Content,
     DeployedFolder,
     is_deployer,
@@ -87,6 +89,8 @@ class DeployerGaps:
         settings = unapplied_settings(target, contents)
         lacks_values = any(content.is_chart and has_other_values(content.settings, target) for content in contents)
         may_change_any_object = lacks_values or may_change_amounts(set(settings) - {"patches", "kustomize.patches"})
+        if RENAMING_SETTINGS.intersection(settings):
+            may_change_any_object |= any(self._copies[name] > 1 for name in self._list_names(target))
         lacks_build = may_change_amounts(settings) or target.build_path in self._reader.failed_builds
         if not may_change_any_object and not lacks_build:
             return []
@@ -113,6 +117,17 @@ class DeployerGaps:
         elif "components" in settings or (target.build_path in self._reader.failed_builds and not contents):
             components = target.overlay.fields.get("components", ())
             yield from scan_kustomizations(self._scanner.as_flux_builds(target.folder, components), self._reader)
+
+    @cached_property
+    def _copies(self) -> Counter[tuple[str, ...]]:
+        """How often each object is deployed. If the copies get other names, a quota counts them all."""
+        distinct = {(item.subject.object_key, target) for item in self._deployers for target in item.targets}
+        return Counter(name for _, target in distinct for name in self._list_names(target))
+
+    def _list_names(self, target: DeployedFolder) -> Iterator[tuple[str, ...]]:
+        for content in self._list_contents(target):
+            for subject in content.subjects:
+                yield target.cluster, _describe(subject, content, target).namespace, subject.kind, subject.name
 
     def _is_deployed_as_read(self, chart: Content) -> bool:
         """Whether another deployer gives a chart the values that it was rendered with."""
