@@ -5,11 +5,15 @@ corrected, a LimitRange may do so too.
 """
 
 from collections.abc import Iterator
-from itertools import islice
+from functools import cache
+from itertools import count, islice
 from typing import Any, Final
 
+import msgspec
+
 from podlaw.engine import Request
-from podlaw.engine.syntax.api_fields import field_tree
+from podlaw.engine.syntax.api_fields import field_tree, fields_of
+from podlaw.engine.syntax.types import innermost
 from podlaw.evaluation.doubts.withdrawal import Claim, Doubt
 from podlaw.evaluation.state import Call
 from podlaw.manifests.json_path import at, path_text
@@ -22,12 +26,15 @@ from podlaw.v1 import policy_pb2 as pb
 
 _MAX_FIELDS: Final = 100
 """The search stops here, so the last field stands for all that may follow."""
+_SEARCHED_PODS: Final = 50
+"""Building the types for msgspec takes as long as searching this many Pods, so a short run does without them."""
+_pod_numbers = count()
 
 
 def list_unknown_fields(request: Request) -> list[Misspelling]:
     """Return the fields of the Pod that Kubernetes does not have; none for a single question."""
     pod = request.inputs.get("pod")
-    if pod is None or request.question:
+    if pod is None or request.question or _is_regular(pod):
         return []
     return list(islice(find_unknown_fields(pod, field_tree("Pod")), _MAX_FIELDS))
 
@@ -51,3 +58,25 @@ def check_pod(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
             text = f"requests or limits may be hidden in the {unknown.text}"
             yield Doubt(warning_message(NOT_CHECKED, text, root="pod", explanation=explanation), Claim.ADMISSION)
             yield Doubt(pb.Finding(field=f"pod.{path}", summary="is an unknown field: correct it"), Claim.ASSURANCES)
+
+
+def _is_regular(pod: Any) -> bool:
+    """Whether a Pod certainly has no unknown field. Every call asks this, and msgspec is much quicker than a search."""
+    if next(_pod_numbers) < _SEARCHED_PODS:
+        return False
+    try:
+        msgspec.convert(pod, _build_struct("Pod"))
+    except msgspec.ValidationError:
+        return False
+    return True
+
+
+@cache
+def _build_struct(api_type: str) -> Any:
+    """Return a type with the fields of an API type. Each takes an object, or a list of objects."""
+    members = []
+    for name, field in fields_of(api_type).items():
+        inner = innermost(field.type).name
+        struct = _build_struct(inner) if fields_of(inner) else None
+        members.append((name, struct | list[struct] | None if struct else Any, None))  # type: ignore[valid-type]
+    return msgspec.defstruct(api_type, members, forbid_unknown_fields=True, gc=False)
