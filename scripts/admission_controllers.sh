@@ -3,7 +3,7 @@
 # The first call builds them from their Go modules, which takes about 20 minutes of CPU time.
 set -euo pipefail
 
-kyverno=v1.19.2
+kyverno=v1.19.1
 gatekeeper=v3.23.1 # shares one build with Kyverno, so it needs the same minor version of Kubernetes' libraries
 folder=${XDG_CACHE_HOME:-$HOME/.cache}/podlaw/admission-controllers/kyverno-$kyverno-gatekeeper-$gatekeeper
 mkdir -p -- "$folder"
