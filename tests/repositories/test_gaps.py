@@ -281,6 +281,19 @@ def test_the_printed_line_settles_a_gap(repository, case):
         assert ran.status == 0, ran
 
 
+@pytest.mark.renderers
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+def test_the_printed_line_settles_a_gap_that_holds_the_only_workload(repository, command):
+    files = GIT | {"limits/all.yaml": dump(limits())} | chart() | argo("charts/web")
+    files["charts/web/Chart.yaml"] += "\ndependencies: [{name: db, version: 1.0.0, repository: https://charts.example}]"
+    lines = repository(files, command=command).out.splitlines()
+    (line,) = (line.strip() for line in lines if line.lstrip().startswith("ignore: "))
+
+    assert repository({"podlaw.yaml": line.replace("charts/web/", "charts/other/")}, command=command).status != 0
+    ran = repository({"podlaw.yaml": line}, command=command)
+    assert ran.status == 0, ran
+
+
 def test_one_line_settles_several_gaps(repository):
     files = WEB | {"bounds.yaml": template(limits()), "more.yaml": template(web(name="more"))}
     (line,) = {line for line in repository(files).out.splitlines() if line.startswith("    ")}

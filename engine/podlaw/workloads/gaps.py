@@ -71,5 +71,10 @@ def is_settled(notice: Notice, documents: Documents) -> bool:
     return any(name in documents.ignored for name in names)
 
 
+def has_accepted_workloads(documents: Documents) -> bool:
+    """Whether the settings name a gap that holds workloads. Then it is no error if nothing is left to check."""
+    return any(notice.gap and notice.gap.is_accepted and notice.gap.workloads for notice in documents.unchecked)
+
+
 def _may_meet(namespaces: Collection[str], others: Collection[str]) -> bool:
     return any(EVERYWHERE in pair or may_be_same(*pair) for pair in product(namespaces, others))
