@@ -53,5 +53,5 @@ def asked(case, make):
 def digest_in_process(policy, request):
     """Return the digest of the rules' verdict, which is "not checked" if a cluster could still reject the object."""
     signs, response = find_injector_signs(request, policy), pb.EvaluateResponse()
-    admit(Call(pb.EvaluateRequest(), policy, None, (), None, None, request, injector_signs=signs), response)
+    admit(Call(pb.EvaluateRequest(), policy, None, (), None, None, request=request, injector_signs=signs), response)
     return response.verdict.digest
