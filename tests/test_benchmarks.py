@@ -6,7 +6,7 @@ import sys
 
 import pytest
 
-from bench import evaluation, node_peers, nodes, pod_on_node, processes, quantity, soak, workloads
+from bench import checkouts, evaluation, node_peers, nodes, pod_on_node, processes, quantity, soak, workloads
 from podlaw.engine import Request
 from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
@@ -75,3 +75,10 @@ def test_all_benchmarks_call_what_exists():
     # The types of grpc demand arguments that are optional.
     errors = [line for line in checked.stdout.splitlines() if line.startswith("bench") and 'of "Channel"' not in line]
     assert [line for line in errors if line.endswith(("[attr-defined]", "[call-arg]"))] == []
+
+
+@pytest.mark.long
+def test_the_worker_of_a_checkout_answers():
+    with checkouts.worker(ROOT) as answer:
+        _, (response,) = answer([workloads.request_of(workloads.workload("w3"))])
+    assert pb.EvaluateResponse.FromString(response).outcome == pb.ADMISSION_REJECTED
