@@ -1,9 +1,13 @@
 """``podlaw evaluate -o github``, ``sarif`` and ``junit``: each finding once, at the line of its field."""
 
 import json
+import random
 from xml.etree import ElementTree as ET
 
 import pytest
+import yaml
+
+from podlaw.cli.output.data import yaml_text
 
 MANIFESTS = """\
 kind: LimitRange
@@ -111,3 +115,12 @@ def test_a_file_name_that_is_no_text(podlaw, tmp_path, form):
     ran = podlaw("evaluate", "-o", form, "-f", file)
     assert ran.status == 2
     assert "must be an object" in ran.out.encode().decode()
+    if form == "yaml":  # libyaml, which kubectl and yq have as a port, reads no escape of a surrogate
+        assert "a\\udcff items" in yaml.load(ran.out, yaml.CSafeLoader)["pods"][0]["place"]
+
+
+def test_any_text_is_read_back_from_yaml():
+    parts = ["a", "é", "😀", "\u200b", "\x85", "\x1b", "\n", " ", "::", "##[", ": ", " #", "'", '"', "\\", "no", "1e3"]
+    dice = random.Random(1)  # noqa: S311 - it only picks inputs
+    texts = ["".join(dice.choices(parts, k=dice.choice([0, 1, 2, 3, 90]))) for _ in range(500)]
+    assert yaml.safe_load(yaml_text(dict(zip(texts, texts, strict=True)))) == dict(zip(texts, texts, strict=True))
