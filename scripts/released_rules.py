@@ -13,12 +13,13 @@ from pathlib import Path
 
 from podlaw.engine import legacy_locks, simulations
 from podlaw.engine.copies import fingerprints as copy_fingerprints
-from podlaw.engine.loader import load
+from podlaw.engine.loader import tree_of
 from podlaw.engine.loading import house_rules, released_copies
 from podlaw.engine.loading.declarations import list_definitions
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax import internal_words
 from podlaw.engine.syntax.internal_words import Declaration
+from podlaw.engine.syntax.rule_files import rule_files
 
 
 def offered(tree: PolicyTree) -> Iterator[str]:
@@ -45,11 +46,11 @@ def main() -> None:
     by_rule_set: dict[str, dict[str, set[str]]] = {}
     digests = []
     root = Path(__file__).resolve().parent.parent
-    minors = load(root / "rules").policy.minors
+    minors = tree_of(rule_files(root / "rules")).policy.minors
     for path in sorted(root.glob("tests/released/*/rules.tar.xz")):
         with tempfile.TemporaryDirectory() as folder:
             shutil.unpack_archive(path, Path(folder))
-            tree = load(Path(folder, "rules"))
+            tree = tree_of(rule_files(Path(folder, "rules")))
         digests.append(simulations.rule_set_digests(tree))
         if tree.policy.version == "0.7.0":
             versions = {

@@ -3,6 +3,8 @@
 import json
 
 from podlaw.engine import Policy
+from podlaw.engine.loader import tree_of
+from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.engine.version_lock import versions_of, write_lock
 
 HOUSE_POLICY = """policy: house
@@ -77,3 +79,8 @@ def files(version, highest):
     rule["examples"] = [{"given": {"pod.spec": {"priority": 0}}, "silent": True}]
     rules = {"ruleset": "priority", "version": version, "about": "Priority.", "rules": [rule]}
     return {"policy.yaml": json.dumps(policy), "facts.yaml": FACTS, "rules.yaml": json.dumps(rules)}
+
+
+def load_tree(folder):
+    """Return the tree of a rules folder, without the cache."""
+    return tree_of(rule_files(folder))

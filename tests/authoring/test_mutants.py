@@ -7,8 +7,8 @@ from podlaw.authoring.mutating.mutants import mutants, refused
 from podlaw.authoring.mutating.observer import Observer
 from podlaw.engine import Policy, Request
 from podlaw.engine.inspection import policy_of
-from podlaw.engine.loader import load as read
 from tests.language import small
+from tests.rule_folders import load_tree
 
 FACTS = """
 inputs:
@@ -42,7 +42,7 @@ def of(tmp_path, more, rest=""):
     """The mutants of a rule by kind, without the removal of it: how they read."""
     small.load(tmp_path, FACTS, RULE.format(more=more) + rest)
     found = {}
-    for mutant in mutants(read(tmp_path)):
+    for mutant in mutants(load_tree(tmp_path)):
         found.setdefault(mutant.kind, []).append(mutant.change)
     return found
 
@@ -116,10 +116,10 @@ define:
 """
     found = of(tmp_path, "when: size(pod.steps) > bound\n  deny: no", define)
     assert found["minor"] == ["`until: 1.37` becomes 1.36", "`until: 1.37` becomes a later minor"]
-    moved = [mutant for mutant in mutants(read(tmp_path)) if mutant.kind == "minor"]
+    moved = [mutant for mutant in mutants(load_tree(tmp_path)) if mutant.kind == "minor"]
     assert [mutant.minors for mutant in moved] == [("1.36",), ("1.37",)]
     pod = {"pod": {"metadata": {"name": "web"}, "spec": {"steps": [{"name": "a"}] * 8}}}
-    tree = read(tmp_path)
+    tree = load_tree(tmp_path)
     answers = {
         mutant.change: [
             policy_of(mutant.within(tree)).evaluate(Request(pod, kubernetes=minor)).allowed
@@ -136,7 +136,7 @@ define:
 def test_a_change_that_is_a_mistake_is_refused(tmp_path):
     more = "when: pod.size is present and pod.size > 7\n  deny: no"
     small.load(tmp_path, FACTS, RULE.format(more=more))
-    tree = read(tmp_path)
+    tree = load_tree(tmp_path)
     found = {mutant.change: refused(mutant, tree) for mutant in mutants(tree) if mutant.kind == "comparison"}
     assert found == {
         "`pod.size is present` becomes `pod.size is absent`": True,

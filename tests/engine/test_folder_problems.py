@@ -4,9 +4,8 @@ import json
 
 import pytest
 
-from podlaw.engine.loader import load
 from podlaw.engine.syntax.yaml_nodes import syntax_problem
-from tests.rule_folders import write
+from tests.rule_folders import load_tree, write
 
 TEXT = {"type": "text", "about": "A text."}
 POD = {"type": "Pod", "about": "The Pod."}
@@ -31,7 +30,7 @@ def messages(tree):
 
 
 def test_the_policy_is_sound(tmp_path):
-    assert load(write_policy(tmp_path, policy={"questions": [QUESTION]})).problems == []
+    assert load_tree(write_policy(tmp_path, policy={"questions": [QUESTION]})).problems == []
 
 
 @pytest.mark.parametrize(
@@ -56,14 +55,14 @@ def test_the_policy_is_sound(tmp_path):
     ],
 )
 def test_a_mistake_in_one_file(tmp_path, file, key, value, message):
-    assert message in messages(load(write_policy(tmp_path, **{file: {key: value}})))
+    assert message in messages(load_tree(write_policy(tmp_path, **{file: {key: value}})))
 
 
 def test_a_subpolicy_cannot_define_what_it_shares(tmp_path):
     define = {"define": {"cat": {"about": "A cat.", "is": "1"}}}
     write_policy(tmp_path, rules=define)
     write_policy(tmp_path / "node", rules=define, policy={"shares": ["cat"]})
-    assert messages(load(tmp_path).parts["node"]) == "`cat` is shared with the main policy"
+    assert messages(load_tree(tmp_path).parts["node"]) == "`cat` is shared with the main policy"
 
 
 def test_an_internal_table_cannot_change(tmp_path):
@@ -75,7 +74,7 @@ def test_an_internal_table_cannot_change(tmp_path):
         "company/teams.yaml": json.dumps(company),
         "team/policy.yaml": "policy: team\nversion: 1.0.0\nextends: ../company\ntables: {team: {rows: {web: ours}}}",
     }
-    assert messages(load(write(tmp_path, files) / "team")) == "`team` is internal to company"
+    assert messages(load_tree(write(tmp_path, files) / "team")) == "`team` is internal to company"
 
 
 @pytest.mark.parametrize(("data", "message"), [(b"words", "this is plain text"), (b"a: \0", "this is not YAML")])

@@ -5,9 +5,9 @@ import shutil
 
 import pytest
 
-from podlaw.engine.loader import load
 from tests import builders
 from tests.places import RULES
+from tests.rule_folders import load_tree
 from tests.versions import NEWEST, NEXT
 
 
@@ -20,7 +20,10 @@ def rules(tmp_path):
 
 
 def test_the_subpolicies_about_kubernetes_have_the_new_version(rules):
-    assert {name for name, part in load(rules).parts.items() if NEXT in part.policy.minors} == {"node", "namespace"}
+    assert {name for name, part in load_tree(rules).parts.items() if NEXT in part.policy.minors} == {
+        "node",
+        "namespace",
+    }
 
 
 @pytest.mark.long

@@ -6,8 +6,8 @@ import pytest
 
 from podlaw import api
 from podlaw.authoring.checks import check
-from podlaw.engine.loader import load
 from tests.places import RULES
+from tests.rule_folders import load_tree
 from tests.server.on_node import NODE, pod, summary
 
 HOUSE = {
@@ -104,7 +104,7 @@ def test_one_edit_of_the_class_reaches_the_node(tmp_path):
 def test_unknown_names_in_a_subpolicy(tmp_path):
     changes = ("- isCapped", "- isCaped"), ("by: placement", "by: placing"), ("joins: nodePods", "joins: summary")
     assert [
-        problem.message for problem in load(edited(tmp_path, "node/policy.yaml", *changes)).parts["node"].problems
+        problem.message for problem in load_tree(edited(tmp_path, "node/policy.yaml", *changes)).parts["node"].problems
     ] == [
         "the main policy does not define `isCaped`",
         "the main policy has no question `placing`",

@@ -9,11 +9,11 @@ import yaml
 
 from podlaw.authoring.checks import check
 from podlaw.engine import Policy, Request
-from podlaw.engine.loader import load
 from podlaw.engine.syntax import rule_files
 from tests.places import ROOT
 from tests.random_house_rules import POLICY
 from tests.repetition import long_except
+from tests.rule_folders import load_tree
 
 POD = {"metadata": {"name": "web", "ours": "ours", "theirs": "theirs"}, "spec": {"containers": [{"name": "app"}]}}
 SORTS = ["field", "input", "definition", "member", "function", "table", "conclusion", "note", "kind"]
@@ -172,7 +172,7 @@ def test_every_shipped_kind_takes_a_field(tmp_path, path):
 @pytest.mark.slowest
 def test_a_folder_can_define_any_word_within_a_shared_definition(tmp_path):
     """A variable or field in a shipped definition does not take the folder's namesake into a subpolicy."""
-    shipped = load(ROOT / "rules")
+    shipped = load_tree(ROOT / "rules")
     shared = [one for part in shipped.parts.values() for rule_set in part.shared for one in rule_set.definitions]
     nodes = [node for definition in shared for tree in definition.trees for node in tree.walk()]
     words = {node.word for node in nodes if node.form in ("name", "field")} - {"namespace"}

@@ -5,11 +5,10 @@ import pytest
 from podlaw.authoring.hints import unused
 from podlaw.authoring.mutating.mutants import mutants
 from podlaw.engine import Policy, PolicyError, Request
-from podlaw.engine.loader import load as read
 from podlaw.engine.values.generated_names import NAMES
 from podlaw.engine.version_lock import versions_of
 from tests.language import small, things
-from tests.rule_folders import write
+from tests.rule_folders import load_tree, write
 
 RULE = "rules:\n- {name: shown, for each: {part: thing.parts}, warn: '{part.result}'}\n"
 PARTS = [{"name": "a", "size": 3, "amount": "2Gi"}, {"name": "b", "size": 0}]
@@ -112,7 +111,7 @@ def test_only_a_name_that_no_version_uses_is_reported(tmp_path):
 
 def test_a_mutant_of_a_shared_name_changes_all_versions(tmp_path):
     things.load(tmp_path, rule_set(VERSIONS))
-    minors = {mutant.key: mutant.minors for mutant in mutants(read(tmp_path))}
+    minors = {mutant.key: mutant.minors for mutant in mutants(load_tree(tmp_path))}
     assert minors["one: result: `2` becomes `3`"] == ("1.35", "1.36", "1.37")
     assert minors["one: result: `1` becomes `2`"] == ("1.36", "1.37")
 

@@ -6,11 +6,10 @@ import pytest
 
 from podlaw.engine import Request
 from podlaw.engine.inspection import policy_of
-from podlaw.engine.loader import load
 from podlaw.engine.syntax.types import innermost
 from tests import builders
 from tests.language.word_values import list_public
-from tests.rule_folders import write
+from tests.rule_folders import load_tree, write
 
 pytestmark = pytest.mark.long
 
@@ -65,7 +64,7 @@ def tree(policy, tmp_path_factory):
         "define": define,
         "rules": rules,
     }
-    return load(
+    return load_tree(
         write(tmp_path_factory.mktemp("house"), {"policy.yaml": POLICY + STAGES, "words.yaml": json.dumps(rule_set)})
     )
 

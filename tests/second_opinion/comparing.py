@@ -10,10 +10,10 @@ from collections import Counter
 from typing import NamedTuple
 
 from podlaw.engine import Policy, RequestError
-from podlaw.engine.loader import load
 from podlaw.processes import end_with_parent
 from recorder.differential.generator import Generator
 from tests.places import RULES
+from tests.rule_folders import load_tree
 from tests.second_opinion.policy import second_opinion
 from tests.second_opinion.requests import ask_all
 
@@ -92,7 +92,7 @@ class Worker:
 
 def start(seed):
     end_with_parent()
-    Worker.policies = Policy.load(RULES), second_opinion(load(RULES))
+    Worker.policies = Policy.load(RULES), second_opinion(load_tree(RULES))
     Worker.generator = Generator(seed, Worker.policies[0].minors)
 
 

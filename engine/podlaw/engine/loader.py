@@ -29,7 +29,6 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import partial
-from pathlib import Path
 
 from podlaw.engine.errors import Place, PolicyError, Problem
 from podlaw.engine.loading import cross_checks
@@ -50,21 +49,13 @@ from podlaw.engine.syntax.fact_schema import read_fact_schema
 from podlaw.engine.syntax.minors import range_problems
 from podlaw.engine.syntax.policy_manifest import read_policy_file
 from podlaw.engine.syntax.reader import Reader
-from podlaw.engine.syntax.rule_files import MANIFEST, RuleFiles, rule_files
+from podlaw.engine.syntax.rule_files import MANIFEST, RuleFiles
 from podlaw.engine.syntax.rule_tree import RuleSet, definitions_in
 from podlaw.engine.syntax.yaml_nodes import Mapping, as_mapping
 from podlaw.engine.values.own_names import unqualified
 from podlaw.engine.values.records import Record
 
 _EXTEND_HINT = "to build on the shipped rules, write `extends: kubernetes-resources` in policy.yaml"
-
-
-def load(folder: Path) -> PolicyTree:
-    """Read a rules folder.
-
-    :raises PolicyError: if its files cannot be read at all; errors within them are problems of the tree.
-    """
-    return tree_of(rule_files(folder))
 
 
 def tree_of(files: RuleFiles, parse: Parse = parse_file, *, dropping: Dropping = Dropping.PUBLIC) -> PolicyTree:
