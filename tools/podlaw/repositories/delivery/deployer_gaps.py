@@ -88,11 +88,9 @@ class DeployerGaps:
         contents = self._list_contents(target)
         settings = unapplied_settings(target, contents)
         lacks_values = any(content.is_chart and has_other_values(content.settings, target) for content in contents)
-        may_change_any_object = lacks_values or may_change_amounts(set(settings) - {"patches", "kustomize.patches"})
-        if RENAMING_SETTINGS.intersection(settings):
-            may_change_any_object |= any(self._copies[name] > 1 for name in self._list_names(target))
-        lacks_build = may_change_amounts(settings) or target.build_path in self._reader.failed_builds
-        if not may_change_any_object and not lacks_build:
+        may_change_any_object = lacks_values or self._reach_all_objects(settings, target)
+        has_failed_build = target.build_path in self._reader.failed_builds
+        if not (may_change_any_object or may_change_amounts(settings) or has_failed_build):
             return []
 
         reason = f"{title} may change it: podlaw does not apply {', '.join(settings) or 'its values'}"
@@ -109,6 +107,13 @@ class DeployerGaps:
         unbuilt = self._scan_unbuilt(target, contents, settings)
         unread += self._follow([item._replace(namespace=_move(item.namespace, target)) for item in unbuilt], title)
         return unread
+
+    def _reach_all_objects(self, settings: list[str], target: DeployedFolder) -> bool:
+        """Whether unapplied settings matter for each object of a target, and not only for what its patches select."""
+        if may_change_amounts(set(settings) - {"patches", "kustomize.patches"}):
+            return True
+        renames = not RENAMING_SETTINGS.isdisjoint(settings)
+        return renames and any(self._copies[name] > 1 for name in self._list_names(target))
 
     def _scan_unbuilt(self, target: DeployedFolder, contents: list[Content], settings: list[str]) -> Iterator[Unread]:
         """Yield the objects that no unit has, because only other values switch them on, or only a build shows them."""
