@@ -282,11 +282,11 @@ def test_the_printed_line_settles_a_gap(repository, case):
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize("command", ["evaluate", "audit", "upgrade --to 1.36", "rules diff shipped shipped"])
 def test_the_printed_line_settles_a_gap_that_holds_the_only_workload(repository, command):
     files = GIT | {"limits/all.yaml": dump(limits())} | chart() | argo("charts/web")
     files["charts/web/Chart.yaml"] += "\ndependencies: [{name: db, version: 1.0.0, repository: https://charts.example}]"
-    lines = repository(files, command=command).out.splitlines()
+    lines = repository(files, command="audit" if command == "audit" else "evaluate").out.splitlines()
     (line,) = (line.strip() for line in lines if line.lstrip().startswith("ignore: "))
 
     assert repository({"podlaw.yaml": line.replace("charts/web/", "charts/other/")}, command=command).status != 0

@@ -6,7 +6,8 @@ import pytest
 
 from podlaw.api import load_rules
 from podlaw.evaluation.call import evaluate
-from podlaw.workloads.versions import comparable_request, compare_messages
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.versions import compare_messages
 from tests.builders import container, pod
 from tests.rule_folders import house
 
@@ -17,7 +18,7 @@ def test_a_house_rule_as_the_cause_is_marked_as_one(tmp_path):
     policy = load_rules(house(tmp_path, rule))
     verdicts = []
     for minor in ("1.35", "1.36"):
-        request = comparable_request(minor)
+        request = pb.EvaluateRequest(kubernetes=minor, trace=pb.TRACE_LEVEL_FIRINGS)
         request.pod.manifest = json.dumps(pod(container(), name="web")).encode()
         verdicts.append(evaluate(request, policy).verdict)
 

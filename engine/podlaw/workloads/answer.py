@@ -87,6 +87,7 @@ class Answer(Record, frozen=True, eq=False):
     - ``shared_findings`` names the findings that come from the check of its namespace, not from its own admission.
     - ``fails_for_doubt`` says that its doubt is a failure, because no setting ignores it.
     - ``is_past`` says that the object has ended, and that nothing creates it again.
+    - ``ask_for_trace`` repeats its admission with a trace. That is slow, so it is done only to explain a difference.
     """
 
     subject: Subject
@@ -107,6 +108,7 @@ class Answer(Record, frozen=True, eq=False):
     shared_findings: frozenset[str] = frozenset()
     fails_for_doubt: bool = False
     is_past: bool = False
+    ask_for_trace: Callable[[], Iterable[pb.Firing]] = tuple
 
     @property
     def outcome(self) -> Outcome:
@@ -160,6 +162,13 @@ class Answer(Record, frozen=True, eq=False):
         verdict = deepcopy(self.verdict)
         verdict.findings.extend(findings)
         return replace(self, verdict=verdict)
+
+    def traced_verdict(self) -> pb.Verdict:
+        """Return the verdict with the trace of its admission; an empty one if there is none."""
+        verdict = deepcopy(self.verdict) or pb.Verdict()
+        if not verdict.trace:
+            verdict.trace.extend(self.ask_for_trace())
+        return verdict
 
     def withdrawn(self, reason: str, doubt: str = "", *, keep_only: Sequence[str] | None = None) -> Answer:
         """Return the answer as not checked, without its rejections; see :func:`withdraw_rejection`."""

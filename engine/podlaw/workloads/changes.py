@@ -18,8 +18,8 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any, NamedTuple
 
-from podlaw.analysis.comparison import VerdictComparison
-from podlaw.engine.verdict import Outcome
+from podlaw.analysis.comparison import ChangedStatement
+from podlaw.engine.verdict import Outcome, RuleReference
 from podlaw.manifests.objects.delivery import is_helm_hook
 from podlaw.manifests.problems.empty_amounts import documents_as_applied
 from podlaw.manifests.units.contents import Documents
@@ -63,16 +63,23 @@ class Change:
         return cls(_without_findings(answer), answer)
 
     @cached_property
-    def comparison(self) -> VerdictComparison:
-        """How the verdicts differ. Only those with a trace reveal the cause."""
+    def differences(self) -> Sequence[ChangedStatement]:
+        """How the verdicts differ."""
         if self.old.verdict is None or self.new.verdict is None:
-            return VerdictComparison(changes=(), cause=None)
-        return compare_messages(self.old.verdict, self.new.verdict)
+            return ()
+        return compare_messages(self.old.verdict, self.new.verdict).changes
+
+    @cached_property
+    def cause(self) -> RuleReference | None:
+        """The rule that causes the differences. To find it, both runs are asked about the object again."""
+        if not self.differences:
+            return None
+        return compare_messages(self.old.traced_verdict(), self.new.traced_verdict()).cause
 
     @property
     def differs(self) -> bool:
         """Whether users can notice a difference."""
-        return self.fails or self.old.outcome is not self.new.outcome or bool(self.comparison.changes)
+        return self.fails or self.old.outcome is not self.new.outcome or bool(self.differences)
 
     @property
     def fails(self) -> bool:

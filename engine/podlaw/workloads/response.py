@@ -32,7 +32,6 @@ from podlaw.workloads.places import Field, fill_places, finding_fields, origin_f
 from podlaw.workloads.run_remarks import version_warning
 from podlaw.workloads.unit_versions import describe_versions
 from podlaw.workloads.verdict import judge
-from podlaw.workloads.versions import comparable_request
 
 MAX_OBJECTS: Final = 1000
 MAX_QUESTIONS: Final = 10
@@ -99,17 +98,15 @@ def answer_files(
     questions = [pb.EvaluateRequest(question=question, node=request.node) for question in request.questions]
     node = request.node if request.HasField("node") else None
     report = pb.NodeReport()
-    if request.compare_with:
-        options.trace = max(options.trace, pb.TRACE_LEVEL_FIRINGS)  # the trace reveals the cause of a difference
     results = answers(documents, options, client, questions, node=node, report=report)
     comparisons = []
     if request.compare_with:
-        other_options = comparable_request(minor_of(policy.outline, request.compare_with))
-        other_options.orders = request.orders
+        other_minor = minor_of(policy.outline, request.compare_with)
+        other_options = pb.EvaluateRequest(kubernetes=other_minor, orders=request.orders)
         other = run_pipeline(documents, other_options, client, node=node)
         changes = compare_runs(Run(documents, results), other).changes
-        comparisons = [_comparison_message(change, other_options.kubernetes) for change in changes]
-        results = [_reduce_trace(change.old, request.trace) for change in changes]
+        comparisons = [_comparison_message(change, other_minor) for change in changes]
+        results = [change.old for change in changes]
 
     has_report = bool(request.node.summary or request.node.metrics or report.pods)
     return FileAnswers(results, comparisons, report if has_report else None)
@@ -121,24 +118,15 @@ def _comparison_message(change: Change, kubernetes: str) -> pb.VersionComparison
     errors = new.error_texts or old.error_texts or ([new.reason] if new.reason else [])
     if errors:
         return pb.VersionComparison(kubernetes=kubernetes, errors=errors)
-    changes, cause = change.comparison
     return pb.VersionComparison(
         kubernetes=kubernetes,
         allowed=not new.refused,
         differences=[
-            pb.VerdictDifference(kind=one.kind, name=one.name, before=one.before, after=one.after) for one in changes
+            pb.VerdictDifference(kind=one.kind, name=one.name, before=one.before, after=one.after)
+            for one in change.differences
         ],
-        cause=rule_message(cause) if cause else None,
+        cause=rule_message(change.cause) if change.cause else None,
     )
-
-
-def _reduce_trace(answer: Answer, level: pb.TraceLevel) -> Answer:
-    """Return an answer without the trace that only the comparison needed."""
-    if answer.verdict is not None and level < pb.TRACE_LEVEL_FIRINGS:
-        answer.verdict.ClearField("trace")
-    if answer.verdict is not None and level < pb.TRACE_LEVEL_CHECKS:
-        answer.verdict.ClearField("checks")
-    return answer
 
 
 def _check_other_version(version: str, policy: Policy) -> None:

@@ -5,7 +5,9 @@ question about an admitted Pod, such as whether it fits on an empty node of a gi
 """
 
 from collections.abc import Iterable, Iterator, Sequence
+from copy import deepcopy
 from dataclasses import replace
+from functools import partial
 from itertools import batched
 from typing import Final
 
@@ -81,7 +83,8 @@ def answer_unit(
     """Yield the single answer for each subject of one unit, whose versions the caller has chosen."""
     options = _for_version(options, versions.control_plane)
     follow_ups = [_for_kubelet(question, versions) for question in follow_ups]
-    for subject, response in _ask_admissions(documents, options, ask, has_follow_ups=bool(follow_ups)):
+    responses = _ask_admissions(documents.subjects, documents, options, ask, has_follow_ups=bool(follow_ups))
+    for subject, response in responses:
         limit_ranges = documents.around(subject)
         quotas = documents.quotas_of(subject)
         if response is None:
@@ -111,11 +114,19 @@ def answer_unit(
             without_cuts=response.without_cuts if response.HasField("without_cuts") else None,
             version=versions.control_plane,
             sidecar_warnings=sidecar_warnings,
+            ask_for_trace=partial(_ask_for_trace, subject, documents, options, ask),
         )
 
 
+def _ask_for_trace(subject: Subject, unit: Documents, options: pb.EvaluateRequest, ask: Ask) -> Sequence[pb.Firing]:
+    traced = deepcopy(options)
+    traced.trace = pb.TRACE_LEVEL_FIRINGS
+    ((_, response),) = _ask_admissions([subject], unit, traced, ask, has_follow_ups=False)
+    return response.verdict.trace if isinstance(response, pb.EvaluateResponse) else ()
+
+
 def _ask_admissions(
-    documents: Documents, options: pb.EvaluateRequest, ask: Ask, *, has_follow_ups: bool
+    subjects: Iterable[Subject], documents: Documents, options: pb.EvaluateRequest, ask: Ask, *, has_follow_ups: bool
 ) -> Iterator[tuple[Subject, pb.EvaluateResponse | RefusedQuestion | None]]:
     """Yield each subject with the response to the question whether it is admitted; None if it cannot be read."""
     # Only quotas and follow-ups need the verdict that a fix leads to.
@@ -141,10 +152,10 @@ def _ask_admissions(
             as_existing.verdict.conclusions.more[name].CopyFrom(conclusions[name])
         return as_existing
 
-    for subjects in batched(documents.subjects, _BATCH, strict=False):
-        requests = {subject: build_request(subject, may_exist=False) for subject in subjects if not subject.error}
+    for batch in batched(subjects, _BATCH, strict=False):
+        requests = {subject: build_request(subject, may_exist=False) for subject in batch if not subject.error}
         responses = {subject: admit(subject, request) for subject, request in requests.items()}
-        yield from ((subject, responses.get(subject)) for subject in subjects)
+        yield from ((subject, responses.get(subject)) for subject in batch)
 
 
 def _with_unknown_usage(subject: Subject, verdict: pb.Verdict) -> Subject:

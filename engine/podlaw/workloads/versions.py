@@ -19,11 +19,6 @@ _REPORTED_TOTALS: Final = frozenset(("podLimits", "limitRangerPodRequests", "lim
 """Fields of ``pb.Conclusions``. Where one matters to admission, a finding or the room in a quota differs too."""
 
 
-def comparable_request(kubernetes: str) -> pb.EvaluateRequest:
-    """Return a request without objects that asks for all that a comparison needs."""
-    return pb.EvaluateRequest(kubernetes=kubernetes, trace=pb.TRACE_LEVEL_FIRINGS)
-
-
 def compare_messages(before: pb.Verdict, after: pb.Verdict) -> VerdictComparison:
     """Return how two verdicts differ, and why. Between versions, reported totals count only beside other changes."""
     comparison = compare(read_verdict(before), read_verdict(after))

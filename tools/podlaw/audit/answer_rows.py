@@ -86,16 +86,6 @@ def find_error(change: Change, question: Question) -> str:
     return ""
 
 
-def needs_trace(change: Change, question: Question) -> bool:
-    """Whether two sides differ, and only a trace can tell which rule is the cause. Tracing is slow."""
-    if not question.is_comparison:
-        return False
-    old_side, new_side = question.sides
-    differences = _list_differences(change)
-    names_rule = any(difference.rule for difference in differences)
-    return bool(differences) and (old_side.kubernetes != new_side.kubernetes or not names_rule)
-
-
 def _add_requests(tally: Tally, label: Label, by_side: Iterable[Answer]) -> None:
     """Add what a Pod requests of each resource on each side; nothing for a claim."""
     namespace = in_cluster(label.namespace, label.cluster)
@@ -122,8 +112,11 @@ def _rejection_rows(label: Label, change: Change, cause: str = "") -> Iterator[R
 
 def _difference_rows(label: Label, change: Change, question: Question) -> Iterator[Row]:
     """Yield what differs between two sides. Another outcome says enough."""
-    traced = change.comparison.cause if needs_trace(change, question) else None
-    cause = traced.finding if traced else ""
+    old_side, new_side = question.sides
+    differences = _list_differences(change)
+    # Within one Kubernetes version, a difference that names its rule needs no slow search for the cause.
+    names_cause = old_side.kubernetes == new_side.kubernetes and any(difference.rule for difference in differences)
+    cause = change.cause.finding if differences and not names_cause and change.cause else ""
 
     if change.new_rejections:
         yield from _rejection_rows(label, change, cause)
@@ -135,20 +128,20 @@ def _difference_rows(label: Label, change: Change, question: Question) -> Iterat
         return
 
     declared = question.last_policy.outline.fact_schema.conclusions
-    for changed in change.comparison.changes:
+    for changed in change.differences:
         is_class = changed.kind == "conclusion" and changed.name in declared and declared[changed.name].words
         if is_class and changed.before and changed.after:  # one of a few words, such as the QoS class
             yield ClassRow(RowKind.QOS_CHANGE, changed.before, changed.after)
 
     # One difference stands for all, preferably one that names its rule.
-    if differences := _list_differences(change):
+    if differences:
         shown = next((difference for difference in differences if difference.rule), differences[0])
         yield label.row(RowKind.CHANGED, cause or shown.rule, shown.text)
 
 
 def _list_differences(change: Change) -> list[_Difference]:
     """Return what is new in the Pod or claim, and then what is gone."""
-    changes = [changed for changed in change.comparison.changes if changed.kind != "outcome"]
+    changes = [changed for changed in change.differences if changed.kind != "outcome"]
     added = [_Difference(item.new.rule_name, item.new.summary) for item in changes if item.new]
     lost = [_Difference(item.old.rule_name, f"no longer {item.old.summary}") for item in changes if item.old]
     differences = sorted(added) + sorted(lost)

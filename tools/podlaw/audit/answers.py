@@ -8,7 +8,7 @@ from dataclasses import replace
 from functools import cache, cached_property
 from typing import TYPE_CHECKING, Any, Final
 
-from podlaw.audit.answer_rows import Label, count_rows, find_error, needs_trace
+from podlaw.audit.answer_rows import Label, count_rows, find_error
 from podlaw.audit.decoding import TOO_DEEP
 from podlaw.audit.objects import Found
 from podlaw.audit.question import OBJECT_ERRORS, Question, Side, with_proposed_ranges
@@ -117,8 +117,6 @@ class Answers:
             if error := find_error(change, self.question):
                 yield Result(Counter(), error)
                 continue
-            if needs_trace(change, self.question):
-                (change,) = self._ask_sides([found], with_trace=True)
 
             rows = count_rows(Label(RUNNING, found.workload, found.namespace, found.cluster), change, self.question)
             if not found.is_logged and not change.new.reason:
@@ -137,14 +135,14 @@ class Answers:
         (with_defaults,) = self._ask_sides([resized])
         return (pod, change) if self.question.answers_in(with_defaults)[0].refused else (resized, with_defaults)
 
-    def _ask_sides(self, objects: Sequence[Found], *, with_trace: bool = False) -> list[Change]:
+    def _ask_sides(self, objects: Sequence[Found]) -> list[Change]:
         cluster, name = objects[0].cluster, objects[0].namespace
         namespace, sides = self._find_namespace(cluster, name), self.question.sides
         if objects[0].is_logged:
-            by_object = [self._logged_calls.ask_sides(found, namespace, with_trace=with_trace) for found in objects]
+            by_object = [self._logged_calls.ask_sides(found, namespace) for found in objects]
             by_side = list(map(list, zip(*by_object, strict=True)))
         else:
-            by_side = [self._ask_about_replacements(side, objects, with_trace=with_trace) for side in sides]
+            by_side = [self._ask_about_replacements(side, objects) for side in sides]
 
         marked = []
         for side, answers in zip(sides, by_side, strict=True):
@@ -152,10 +150,10 @@ class Answers:
             marked.append(mark_failures(doubted, namespace, self.question.policy(side).has_rejecting_house_rules))
         return list(map(Change if self.question.is_comparison else Change.first, *marked, strict=True))
 
-    def _ask_about_replacements(self, side: Side, objects: Sequence[Found], *, with_trace: bool) -> list[Answer]:
+    def _ask_about_replacements(self, side: Side, objects: Sequence[Found]) -> list[Answer]:
         """Return the answers about what replaces existing objects: it lacks what admission once added."""
         cluster, name = objects[0].cluster, objects[0].namespace
-        policy, options = self.question.policy(side), self.question.options(side, cluster, with_trace=with_trace)
+        policy, options = self.question.policy(side), self.question.options(side, cluster)
         if not self.question.is_comparison:
             options.facets.extend(facet for facet in _COUNTED if facet in policy.conclusions)
         namespace = self._find_namespace(cluster, name)

@@ -5,7 +5,7 @@ a value is *blind*. Its findings mean nothing, and neither do those that depend 
 """
 
 from collections.abc import Mapping, Sequence
-from functools import cache
+from functools import cache, partial
 from typing import Any, NamedTuple
 
 from podlaw.audit.objects import Found
@@ -47,7 +47,7 @@ class LoggedCalls:
         self._question = question
         self._compare_logs_with = cache(_Reads)
 
-    def ask_sides(self, found: Found, namespace: Documents, *, with_trace: bool) -> list[Answer]:
+    def ask_sides(self, found: Found, namespace: Documents) -> list[Answer]:
         """Return the answer of each side. ``namespace`` has the constraints for a call that was logged without any."""
         subject = found.subject
         inputs = namespace.state.inputs_for(subject) | dict(found.beside)
@@ -57,10 +57,7 @@ class LoggedCalls:
         answers = []
         doubt = ""
         for side in self._question.sides:
-            policy, options = (
-                self._question.policy(side),
-                self._question.options(side, found.cluster, with_trace=with_trace),
-            )
+            policy, options = self._question.policy(side), self._question.options(side, found.cluster)
             reads = self._compare_logs_with(policy, minor_of(policy.outline, options.kubernetes))
             blind = reads.find_blind_rules(found, inputs)
             sent = inputs | {"limitRanges": [item.value for item in apply_proposal(ranges, side, found.namespace)]}
@@ -69,15 +66,24 @@ class LoggedCalls:
             request = request_message(Request(sent))
             request.MergeFrom(options)
 
-            response = evaluate(request, policy, silenced_rules=blind.names if blind else ())
+            silenced_rules = blind.names if blind else ()
+            response = evaluate(request, policy, silenced_rules=silenced_rules)
             drop_doubts(response, namespace.ignored)
             response.reason = why_not_checked(response.verdict)  # not the message of a rejection
             if blind:
                 reads.keep_certain(response, blind, inputs)
                 doubt = doubt or blind.reason
             verdict = drop_ignored(response.verdict, namespace.ignored)
-            answers.append(Answer(subject, [], verdict, why_not_checked=response.reason or missing))
+            trace = partial(_ask_for_trace, request, policy, silenced_rules)
+            answers.append(
+                Answer(subject, [], verdict, why_not_checked=response.reason or missing, ask_for_trace=trace)
+            )
         return _keep_new_rejection(answers, doubt) if doubt and len(answers) > 1 else answers
+
+
+def _ask_for_trace(request: pb.EvaluateRequest, policy: Policy, silenced_rules: tuple[str, ...]) -> Sequence[pb.Firing]:
+    request.trace = pb.TRACE_LEVEL_FIRINGS
+    return evaluate(request, policy, silenced_rules=silenced_rules).verdict.trace
 
 
 def _keep_new_rejection(answers: Sequence[Answer], reason: str) -> list[Answer]:

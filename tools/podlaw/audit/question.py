@@ -95,14 +95,9 @@ class Question:
         """Return the answer of each side."""
         return [change.old, change.new] if self.is_comparison else [change.new]
 
-    def options(self, side: Side, cluster: str, *, with_trace: bool = False) -> pb.EvaluateRequest:
+    def options(self, side: Side, cluster: str) -> pb.EvaluateRequest:
         """Return the base of all requests. An object that is created again passes the mutating webhooks again."""
-        return pb.EvaluateRequest(
-            kubernetes=self.version(side, cluster),
-            time=self.time,
-            repeats_mutation=True,
-            trace=pb.TRACE_LEVEL_FIRINGS if with_trace else None,
-        )
+        return pb.EvaluateRequest(kubernetes=self.version(side, cluster), time=self.time, repeats_mutation=True)
 
     def complete(self, documents: Documents, cluster: str, namespaces: Iterable[str]) -> None:
         """Add to the documents what their cluster has for some namespaces: constraints, classes and the user."""
