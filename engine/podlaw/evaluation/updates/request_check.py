@@ -1,7 +1,8 @@
-"""Evaluates the object of an update request as a new one, for :mod:`.as_new`.
+"""Applies the house rules, which users add to those of Kubernetes, to the update in an ``Evaluate`` request.
 
-The webhook knows all that the rules read. A caller of the service can leave some of it out, such as the Namespace. So
-the check may miss a violation, which leaves the update "not checked".
+A rule that allows new Pods 8Gi does not run for a resize to 64Gi, so the resized Pod is also evaluated as a new one.
+That rejects the update if it adds a violation or makes an old one worse. If none is found, but the request lacks
+something that a rule reads, such as the Namespace, a violation may be hidden. The update is then "not checked".
 """
 
 from collections.abc import Coroutine, Mapping, Sequence
@@ -32,7 +33,7 @@ _MISSING_INPUTS: Final = "missingInputs"
 
 
 def check_as_new(call: Call, minor: str) -> tuple[list[pb.Finding], list[pb.Finding]]:
-    """Return the objections and the warnings. ``minor`` is the Kubernetes version that has admitted the update."""
+    """Return what rejects an update or leaves it unchecked, and the warnings. Kubernetes ``minor`` has admitted it."""
     update = _copy_without(call.message, (*_BEYOND_DECISION, "control_plane"))
     update.kubernetes, update.check_as_new = minor, False
     check = _RequestCheck(update, call)
@@ -52,7 +53,7 @@ def check_as_new(call: Call, minor: str) -> tuple[list[pb.Finding], list[pb.Find
 
 
 class _RequestCheck(HouseCheck):
-    """Evaluates the versions of an object in the circumstances that the request for its update describes."""
+    """Evaluates the old and the new object with the other inputs of their update. It is its own ``Tracer``, too."""
 
     def __init__(self, update: pb.EvaluateRequest, call: Call) -> None:
         self._field = next(field for field in OBJECTS if update.HasField(field))
@@ -94,7 +95,7 @@ class _RequestCheck(HouseCheck):
 
     async def _ask_about_defaults(self, pod: Any, question: str) -> pb.Verdict | None:
         update = self._update
-        if not update.limit_ranges:
+        if not update.limit_ranges:  # then no amount counts as a default; the question itself reads only the Pod
             return None
         sent = encode_like(update.pod, pod)
         request = pb.EvaluateRequest(pod=sent, question=question, kubernetes=update.kubernetes, time=update.time)
@@ -117,7 +118,7 @@ def _find_doubts(after: Revision, kind: str, call: Call) -> list[pb.Finding]:
 
 
 def _mark_not_checked(finding: pb.Finding) -> pb.Finding:
-    """Give a finding the name that decides the outcome. Beside an old violation, it has another one."""
+    """Rename a finding so that it decides the outcome. In the verdict on a rejected object, it has a weaker name."""
     finding.name = NOT_CHECKED
     return finding
 
@@ -132,25 +133,26 @@ def _casts_doubt_on_update(finding: pb.Finding) -> bool:
 def _find_missing_input(after: Revision, call: Call) -> pb.Finding | None:
     """Return why a stored object is not checked without some input; None if the rules need no further one.
 
-    Its verdict does not tell. That of a rejected object names no missing input, and that of a new Pod asks for the
-    classes that have yet to set its overhead and its priority. So the object is evaluated again without both.
+    Its verdict as a new object misleads in two ways. If it has an old violation, that verdict names no missing input.
+    And a new Pod needs its RuntimeClass and PriorityClass, although a stored Pod has their values already. So the
+    object is evaluated again, with the violated rules silenced, and with its overhead and priority as final.
     """
     findings = after.verdict.findings
-    old_violations = tuple(finding.name for finding in rejections_among(findings))
-    if not old_violations and not any(map(_is_about_missing_input, findings)):
+    violated_rules = tuple(finding.name for finding in rejections_among(findings))
+    if not violated_rules and not any(map(_is_about_missing_input, findings)):
         return None
 
     request = engine_request(after.request, call.policy)
-    request = replace(request, silenced_rules=old_violations, has_class_values=True)
+    request = replace(request, silenced_rules=violated_rules, has_class_values=True)
     known = {finding.summary for finding in findings}
     for finding in call.policy.evaluate(request, call.is_cancelled).findings:
-        names = finding.explanation.get(_MISSING_INPUTS)
-        if names and old_violations:  # the finding could blame one of them
-            text = f"the request has no {names}, which a rule for new objects needs: add that to the request"
+        inputs = finding.explanation.get(_MISSING_INPUTS)
+        if inputs and violated_rules:  # the text of the finding could name a silenced rule, so it gets another
+            text = f"the request has no {inputs}, which a rule for new objects needs: add that to the request"
             return warning_message(NOT_CHECKED, text)
-        if names:
-            return finding_message(finding)
-        if finding.name == NOT_CHECKED and finding.summary not in known:  # a stand-in led to an unreadable field
+        # The engine tries example values for a missing input. With one of them, a rule may meet an unreadable field.
+        is_new_doubt = finding.name == NOT_CHECKED and finding.summary not in known
+        if inputs or is_new_doubt:
             return finding_message(finding)
     return None
 
