@@ -26,7 +26,7 @@ from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import KINDS
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads import pipeline
-from podlaw.workloads.answer import Answer, Client
+from podlaw.workloads.answer import Answer, Client, RefusedQuestion
 from podlaw.workloads.namespace_findings import WHOLE_NAMESPACE, is_shortage, measure_lacking_quota
 from podlaw.workloads.versions import compare_messages
 
@@ -71,10 +71,16 @@ class Change:
 
     @cached_property
     def cause(self) -> RuleReference | None:
-        """The rule that causes the differences. To find it, both runs are asked about the object again."""
-        if not self.differences:
+        """The rule that causes the differences, if that can be found."""
+        traced = self.ask_for_traces() if self.differences else None
+        return compare_messages(*traced).cause if traced else None
+
+    def ask_for_traces(self) -> tuple[pb.Verdict, pb.Verdict] | None:
+        """Return both verdicts with their traces; None if a call fails, because one trace would blame any rule."""
+        try:
+            return self.old.traced_verdict(), self.new.traced_verdict()
+        except RefusedQuestion:
             return None
-        return compare_messages(self.old.traced_verdict(), self.new.traced_verdict()).cause
 
     @property
     def differs(self) -> bool:

@@ -122,7 +122,9 @@ def _ask_for_trace(subject: Subject, unit: Documents, options: pb.EvaluateReques
     traced = deepcopy(options)
     traced.trace = pb.TRACE_LEVEL_FIRINGS
     ((_, response),) = _ask_admissions([subject], unit, traced, ask, has_follow_ups=False)
-    return response.verdict.trace if isinstance(response, pb.EvaluateResponse) else ()
+    if isinstance(response, RefusedQuestion):
+        raise response
+    return response.verdict.trace if response else ()
 
 
 def _ask_admissions(
