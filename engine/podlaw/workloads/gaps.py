@@ -1,11 +1,12 @@
 """Decides which gaps fail a run. A *gap* is a file of the user that was not read as it is deployed, such as a template.
 
-    the gap holds           and its namespace is open                if that is fixed
-    a LimitRange or quota   it fails                                 it fails beside a workload that can be there
-    a workload              it fails if the input has constraints    it fails beside a constraint that can be there
-    a deployer              it fails if the input has constraints    the same
+Suppose that a chart for the namespace ``shop`` does not render. If ``shop`` has a LimitRange, the gap could hide a
+rejection, so it fails the run. A house rule that can reject counts as such a *constraint* in every namespace.
 
-A house rule that can reject counts as a constraint in every namespace.
+    the gap holds                       it fails if
+    a LimitRange or quota               its namespace is unknown, or a workload can be in that namespace
+    a workload                          a constraint can be in its namespace
+    a deployer, such as a HelmRelease   the input has any constraint
 """
 
 import json
@@ -14,37 +15,34 @@ from dataclasses import replace
 from itertools import product
 
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE, may_be_same
-from podlaw.manifests.problems.notices import GAP, UNAPPLIED_CONSTRAINTS, Gap, Notice, Setting
+from podlaw.manifests.problems.notices import GAP, UNAPPLIED_CONSTRAINTS, Notice, Setting
 from podlaw.manifests.units.contents import Documents
 
 
 def mark_gaps(documents: Documents, has_house_rules: Callable[[], bool]) -> list[Notice]:
-    """Return what was not checked. Each gap that fails also names the setting that settles it."""
+    """Return ``documents.unchecked`` with the gaps marked that fail. Each says how podlaw.yaml can accept it."""
     gaps = [notice.gap for notice in documents.unchecked if notice.gap]
-    if not gaps:
-        return documents.unchecked
+    # The namespaces that constraints and workloads can be in, including those inside gaps.
     constrained = set(documents.units[0].constrained_namespaces).union(*(gap.constraints for gap in gaps))
     for unit in documents.units:  # a cluster or an audit may have added constraints to those of the files
         constrained |= unit.state.limited_namespaces()
     occupied = set(documents.units[0].occupied_namespaces).union(*(gap.workloads for gap in gaps))
 
-    def fails(gap: Gap) -> bool:
-        if EVERYWHERE in gap.constraints or _may_meet(gap.constraints, occupied):
+    def fails(notice: Notice) -> bool:
+        gap = notice.gap
+        if gap is None or is_settled(notice, documents):
+            return False
+        if EVERYWHERE in gap.constraints or _may_overlap(gap.constraints, occupied):
             return True
-        if _may_meet([EVERYWHERE] if gap.holds_deployer else gap.workloads, constrained):
-            return True
-        return bool(gap.workloads or gap.holds_deployer) and has_house_rules()
+        pod_namespaces = [EVERYWHERE] if gap.holds_deployer else gap.workloads
+        return bool(pod_namespaces) and (_may_overlap(pod_namespaces, constrained) or has_house_rules())
 
-    failing = [
-        notice
-        for notice in documents.unchecked
-        if notice.gap and not is_settled(notice, documents) and fails(notice.gap)
-    ]
+    failing = [notice for notice in documents.unchecked if fails(notice)]
     return [_as_failure(notice, failing) if notice in failing else notice for notice in documents.unchecked]
 
 
 def _as_failure(notice: Notice, failing: Sequence[Notice]) -> Notice:
-    """Return the notice about a gap with one line of settings that settles the failing gaps, but no later ones."""
+    """Mark a gap as failing. Its advice is one line for podlaw.yaml that accepts all ``failing`` gaps by name."""
     if notice.gap is None or notice.fails:
         return notice
     setting = notice.gap.setting
@@ -62,13 +60,11 @@ def _as_failure(notice: Notice, failing: Sequence[Notice]) -> Notice:
 
 
 def is_settled(notice: Notice, documents: Documents) -> bool:
-    """Whether the settings ignore a notice, or its gap."""
-    if notice.gap and notice.gap.is_accepted:
-        return True
-    names = [notice.name]
-    if notice.gap:
-        names += [GAP, UNAPPLIED_CONSTRAINTS] if notice.gap.constraints else [GAP]
-    return any(name in documents.ignored for name in names)
+    """Whether podlaw.yaml ignores a notice: by the name of its finding, or by that of its gap."""
+    if notice.gap is None:
+        return notice.name in documents.ignored
+    names = [notice.name, GAP, UNAPPLIED_CONSTRAINTS] if notice.gap.constraints else [notice.name, GAP]
+    return notice.gap.is_accepted or any(name in documents.ignored for name in names)
 
 
 def has_accepted_workloads(documents: Documents) -> bool:
@@ -76,5 +72,5 @@ def has_accepted_workloads(documents: Documents) -> bool:
     return any(notice.gap and notice.gap.is_accepted and notice.gap.workloads for notice in documents.unchecked)
 
 
-def _may_meet(namespaces: Collection[str], others: Collection[str]) -> bool:
+def _may_overlap(namespaces: Collection[str], others: Collection[str]) -> bool:
     return any(EVERYWHERE in pair or may_be_same(*pair) for pair in product(namespaces, others))
