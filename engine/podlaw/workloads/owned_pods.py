@@ -1,4 +1,8 @@
-"""Counts the Pods of a stored workload whose ``status`` the export has lost, so that no quota counts them twice."""
+"""Counts the Pods of an existing workload whose ``status`` is missing, so that no quota counts them twice.
+
+Suppose that a backup has a Deployment of three replicas without its status, and its three Pods. The Deployment would
+seem to need three more. So it gets ``status.replicas: 3`` back.
+"""
 
 from collections import Counter
 from dataclasses import replace
@@ -14,22 +18,24 @@ from podlaw.manifests.units.subjects import POD, ObjectKey, Subject
 
 
 def find_count_path(kind: str, workload: Any) -> str:
-    """Return where a stored workload without a status would count its Pods; "" for any other object."""
-    entry = shipped_kinds().find(kind, workload) if is_stored(workload) and not workload.get("status") else None
-    paths = entry.entry["pods"][0].get("existing", "") if entry and entry.is_workload else ""
-    return str(paths[0] if isinstance(paths, list) else paths)
+    """Return a path such as ``status.replicas`` for an existing workload without a status; "" for any other object."""
+    if not is_stored(workload) or workload.get("status"):
+        return ""
+    known_kind = shipped_kinds().find(kind, workload)
+    paths = known_kind.entry["pods"][0].get("existing", "") if known_kind and known_kind.is_workload else ""
+    return str(paths[0] if isinstance(paths, list) else paths)  # for a Job, the first path counts the active Pods
 
 
 def count_owned_pods(unit: Documents) -> dict[Subject, Subject]:
-    """Return such workloads and their Pod templates with the count, each by the subject without it."""
+    """Map each such workload, and each of its Pod templates, to a copy that has the count."""
     pods = [item for item in unit.state.objects if item.kind == POD and is_exported_pod(item.value)]
-    namespaces = {pod.namespace for pod in pods}  # in others, the export may just lack the Pods
+    namespaces_with_pods = {pod.namespace for pod in pods}  # in others, the input may just lack the Pods
     counts = Counter(owner for pod in pods if is_active(pod.value) for owner in _list_owners(pod))
 
     counted = {}
     for subject in (*unit.state.objects, *unit.subjects):
-        origin = subject.owner or subject
-        if subject.namespace in namespaces and (path := find_count_path(origin.kind, origin.value)):
+        workload = subject.owner or subject
+        if subject.namespace in namespaces_with_pods and (path := find_count_path(workload.kind, workload.value)):
             counted[subject] = _with_count(subject, path, counts[subject.object_key])
     return counted
 
@@ -44,7 +50,7 @@ def _list_owners(pod: Subject) -> set[ObjectKey]:
 
 def _with_count(subject: Subject, path: str, count: int) -> Subject:
     owner = subject.owner
-    if owner is None:
+    if owner is None:  # the workload itself, and not one of its templates
         return replace(subject, value=changed(subject.value, steps_of(path), count))
     missing = max(owner.missing - count, 0)
     owner = replace(owner, value=changed(owner.value, steps_of(path), count), active=count, missing=missing)

@@ -13,12 +13,14 @@ def without_past_failures(answers: Sequence[Answer]) -> Iterator[Answer]:
     """Yield the answers. An object that nothing creates again is "not checked" where it would fail."""
     past = find_past(answers)
     for answer in answers:
-        if answer.verdict is None or not answer.fails or answer not in past:
-            yield replace(answer, is_past=True) if answer in past else answer
-            continue
-        cause = answer.refusals[0].summary if answer.refused else answer.why_not_checked
-        reason = f"it has ended, and nothing creates it again. For a new one: {cause}"
-        yield replace(answer.withdrawn(reason), orders=None, is_past=True)
+        if answer not in past:
+            yield answer
+        elif answer.verdict is None or not answer.fails:
+            yield replace(answer, is_past=True)
+        else:
+            cause = answer.refusals[0].summary if answer.refused else answer.why_not_checked
+            reason = f"it has ended, and nothing creates it again. For a new one: {cause}"
+            yield replace(answer.withdrawn(reason), orders=None, is_past=True)
 
 
 def find_past(answers: Sequence[Answer]) -> set[Answer]:

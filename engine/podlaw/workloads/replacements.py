@@ -42,20 +42,18 @@ def with_replacements(  # noqa: PLR0913 - the options are named
     node: pb.NodeState | None,
     are_counted: bool,
 ) -> Iterator[Answer]:
-    """Yield the single answers. That about a running Pod becomes its replacement's, if the outcome differs.
+    """Yield the answer about each subject. For a running Pod, yield that about its replacement if it matters.
 
-    If the Pods ``are_counted`` already, as in an audit, only those remain that the quotas take as new.
+    ``are_counted`` says that the caller, such as an audit, has evaluated the replacements of the Pods in quotas' usage.
     """
     by_unit = split_by_unit(singles, documents)
     for unit, versions in zip(documents.units, versions_of_units(documents, options, node), strict=True):
         replacements = Replacements(unit, versions, options, ask)
         for answer in by_unit[unit]:
             pod = answer.subject
-            if answer.verdict is None or not is_running(pod) or (are_counted and pod.may_exist):
-                yield answer
-                continue
-
-            new = replacements.count(pod, as_stored=answer)
+            is_done = are_counted and pod.may_exist
+            needs_replacement = answer.verdict is not None and is_running(pod) and not is_done
+            new = replacements.evaluate(pod, as_stored=answer) if needs_replacement else answer
             # A Pod that no quota has counted yet takes its room as a new Pod, so the new amounts must be in its answer.
             if new is answer or (new.outcome is answer.outcome and pod.may_exist):
                 yield answer
@@ -80,17 +78,17 @@ class Replacements:
         self._ask = ask
         self._answers: dict[bytes, Answer] = {}
 
-    def count(self, pod: Subject, as_stored: Answer | None = None) -> Answer:
+    def evaluate(self, pod: Subject, as_stored: Answer | None = None) -> Answer:
         """Return the answer about the replacement of a Pod, and note in the unit's state what that takes of quotas.
 
-        The answer about the Pod ``as_stored`` serves if admission has added nothing to it.
+        ``as_stored`` is the answer about the Pod itself. It is reused if admission has added nothing to that Pod.
         """
         new = replace(pod, value=as_replaced(pod.value), may_exist=False)
-        without_added = self._remove_added(new, new.value)
-        answer = as_stored if as_stored and without_added == new.value else self._evaluate(pod, without_added)
+        submitted = self._undo_admission(new, new.value)
+        answer = as_stored if as_stored and submitted == new.value else self._admit(pod, submitted)
         if answer.refused and answer.limit_ranges and may_have_been_resized(pod.value):
             # A resized request can exceed today's default limit, but a new Pod does not have it.
-            resized = self._evaluate(pod, self._remove_added(new, keep_defaults(new.value, shipped_policy())))
+            resized = self._admit(pod, self._undo_admission(new, keep_defaults(new.value, shipped_policy())))
             answer = answer if resized.refused else resized
 
         by_pod = self._unit.state.used_by_replacements.setdefault(pod.namespace, {})
@@ -99,16 +97,16 @@ class Replacements:
             by_pod[workload, pod.name] = read_quota_usage(answer.verdict or pb.Verdict())
         return answer
 
-    def _remove_added(self, new: Subject, value: Any) -> Any:
-        """Return a Pod without what LimitRanges and classes once gave it."""
-        value = without_class_values(value, self._unit.state.inputs_for(new))
+    def _undo_admission(self, pod: Subject, manifest: Any) -> Any:
+        """Return a manifest of a Pod without what LimitRanges, a PriorityClass or a RuntimeClass once added to it."""
+        manifest = without_class_values(manifest, self._unit.state.inputs_for(pod))
         policy, minor = shipped_policy(), self._versions.control_plane.minor
-        return without_defaults(value, policy, minor if minor in policy.minors else "")
+        return without_defaults(manifest, policy, minor if minor in policy.minors else "")
 
-    def _evaluate(self, pod: Subject, value: Any) -> Answer:
-        key = encode_key((pod.namespace, pod.may_exist, pod.unchecked, value))
+    def _admit(self, pod: Subject, manifest: Any) -> Answer:
+        key = encode_key((pod.namespace, pod.may_exist, pod.unchecked, manifest))
         if key not in self._answers:
-            new = replace(pod, value={"apiVersion": "v1", "kind": POD, **value})
+            new = replace(pod, value={"apiVersion": "v1", "kind": POD, **manifest})
             alone = self._unit.with_state(replace(self._unit.state, other_units=()), [new])
             (self._answers[key],) = answer_unit(alone, self._versions, self._options, self._ask)
         return self._answers[key]
