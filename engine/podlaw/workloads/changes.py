@@ -8,7 +8,7 @@ the old run had the same failure:
     rejected                     rejected                      passes
     a quota lacks 1Gi            it lacks 2Gi                  fails
     a quota lacks 1Gi            it lacks 512Mi                passes
-    a doubt fails the run        another doubt does            fails
+    fails as "not checked"       fails so for another reason   fails
 """
 
 from collections import Counter, defaultdict, deque
@@ -31,7 +31,7 @@ from podlaw.workloads.namespace_findings import WHOLE_NAMESPACE, is_shortage, me
 from podlaw.workloads.versions import compare_messages
 
 _NamespaceRule = tuple[str, str, str]
-"""A unit, a namespace, and the name of a finding."""
+"""Identifies a rejection of a whole namespace in both runs: its unit, its namespace, and the name of its finding."""
 
 
 class Run(NamedTuple):
@@ -103,8 +103,9 @@ class Change:
         return [finding for finding in self.new.refusals if not self._was_rejected_like(finding)]
 
     def _was_rejected_like(self, rejection: pb.Finding) -> bool:
+        """Whether the old answer has a rejection that covers a new one. ``shared_findings`` are of the namespace."""
         old_names = {finding.name for finding in self.old.refusals}
-        if rejection.name not in self.new.shared_findings:
+        if rejection.name not in self.new.shared_findings:  # only another rejection by admission covers this one
             return bool(old_names - self.old.shared_findings)
         if rejection.rule.house:  # it may be about the whole namespace, and only be shown with this object
             return rejection.name in old_names
@@ -112,14 +113,16 @@ class Change:
 
     @property
     def has_new_doubt(self) -> bool:
-        """Whether a doubt fails the new run, for an object that was neither rejected nor had that doubt."""
+        """Whether the object now fails as "not checked", and was neither rejected nor failed for the same reason."""
         had_same_doubt = self.old.fails_for_doubt and self.old.doubt == self.new.doubt
         return self.new.fails_for_doubt and not had_same_doubt and self.old.outcome is not Outcome.REJECTED
 
     @property
     def new_shortages(self) -> list[pb.Finding]:
         """The shortages of quota that have begun or got worse. A new rejection says more."""
-        return _list_shortages(self.new) if self.lacks_more_quota and not self.is_newly_rejected else []
+        if not self.lacks_more_quota or self.is_newly_rejected or self.new.may_count_twice:
+            return []
+        return list(filter(is_shortage, self.new.warnings))
 
 
 class Comparison(NamedTuple):
@@ -146,8 +149,8 @@ def compare_runs(old: Run, new: Run) -> Comparison:
     old_shortages, new_shortages = _measure_shortages(old.answers), _measure_shortages(new.answers)
     moved = _find_moved_rejections(old.answers, new.answers)
     changes = []
-    for paired, after in _pair(old.answers, new.answers):
-        before = _follow_rejections(paired, after, moved)
+    for old_answer, after in _pair(old.answers, new.answers):
+        before = _align_rejections(old_answer, after, moved)
         scope = after.unit, after.subject.namespace
         changes.append(Change(before, after, lacks_more_quota=bool(new_shortages[scope] - old_shortages[scope])))
 
@@ -160,7 +163,7 @@ def compare_runs(old: Run, new: Run) -> Comparison:
 
 
 def _pair(old: Iterable[Answer], new: Iterable[Answer]) -> Iterator[tuple[Answer, Answer]]:
-    """Yield the answers about each object. They go by label, because a chart can differ between the runs."""
+    """Yield the old and new answer about each object. They go by label, because a chart can differ between the runs."""
     unpaired: dict[str, deque[Answer]] = defaultdict(deque)
     for answer in new:
         unpaired[answer.label].append(answer)
@@ -171,10 +174,11 @@ def _pair(old: Iterable[Answer], new: Iterable[Answer]) -> Iterator[tuple[Answer
         elif answer.subject.kind not in KINDS:  # such as a Service, which has an answer only if it has findings
             yield answer, _without_findings(answer)
 
-    for answers in unpaired.values():
+    for answers in unpaired.values():  # only the new run has these objects
         for answer in answers:
-            has_news = answer.fails or answer.subject.kind not in KINDS
-            yield _without_findings(answer) if has_news else answer, answer
+            counts_as_change = answer.fails or answer.subject.kind not in KINDS
+            before = _without_findings(answer) if counts_as_change else answer
+            yield before, answer
 
 
 def _list_namespace_rejections(answer: Answer) -> dict[_NamespaceRule, pb.Finding]:
@@ -190,8 +194,8 @@ def _find_moved_rejections(old: Iterable[Answer], new: Iterable[Answer]) -> set[
     return {rule for rule in before.keys() & after.keys() if before[rule] != after[rule]}
 
 
-def _follow_rejections(old: Answer, new: Answer, moved: Container[_NamespaceRule]) -> Answer:
-    """Return an old answer without the rejections that have moved away from it, and with those that have come."""
+def _align_rejections(old: Answer, new: Answer, moved: Container[_NamespaceRule]) -> Answer:
+    """Return an old answer with the ``moved`` rejections where the new run shows them, so that none seems new."""
     left = [finding for rule, finding in _list_namespace_rejections(old).items() if rule in moved]
     arrived = [finding for rule, finding in _list_namespace_rejections(new).items() if rule in moved]
     if old.verdict is None or not (left or arrived):
@@ -204,11 +208,6 @@ def _follow_rejections(old: Answer, new: Answer, moved: Container[_NamespaceRule
 
 def _without_findings(answer: Answer) -> Answer:
     return Answer(answer.subject, [], pb.Verdict(allowed=True), unit=answer.unit)
-
-
-def _list_shortages(answer: Answer) -> list[pb.Finding]:
-    """Return the shortages that fail an answer, or would if it were not rejected."""
-    return [] if answer.may_count_twice else list(filter(is_shortage, answer.warnings))
 
 
 def _measure_shortages(answers: Iterable[Answer]) -> dict[tuple[str, str], Counter[_Shortage]]:

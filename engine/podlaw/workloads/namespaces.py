@@ -128,14 +128,16 @@ class Namespaces:
             well_formed = _set_aside_malformed(question.members, refused)
             if may_retry and len(well_formed) < len(question.members):
                 return self._evaluate(question._replace(members=well_formed), may_retry=False)
-            _mark_all_unchecked(question.members, refused)
+            reason = ": ".join(filter(None, refused.errors[0]))
+            for member in question.members:
+                member.why_not_checked = f"its namespace as a whole could not be evaluated: {reason}"
             return []
 
         needs = list(read_conclusion(verdict, NEEDS, []))
         for finding in verdict.findings:
             add_lacking_quota(finding, needs)
-            if member := _route_finding(finding, question, self._members):
-                _report_finding(finding, member, self.unit.ignored)
+            if recipient := _route_finding(finding, question, self._members):
+                _report_finding(finding, recipient, self.unit.ignored)
         check_resizes(question, verdict)
         return needs
 
@@ -161,12 +163,6 @@ def _note_sidecars(members: Iterable[Member]) -> None:
             if not is_stored(answer.subject.value):
                 for warning in answer.sidecar_warnings:
                     member.add_finding(deepcopy(warning))
-
-
-def _mark_all_unchecked(members: Iterable[Member], refused: RefusedQuestion) -> None:
-    reason = ": ".join(filter(None, refused.errors[0]))
-    for member in members:
-        member.why_not_checked = f"its namespace as a whole could not be evaluated: {reason}"
 
 
 def _route_finding(finding: pb.Finding, question: NamespaceQuestion, index: MemberIndex) -> Member | None:

@@ -60,55 +60,45 @@ class Resize(Record, frozen=True):
                 value = changed(value, steps, amount.get(requirement))
         return replace(subject, value=value)
 
-    def rejections(self, verdict: pb.Verdict, before: pb.Verdict | None) -> Iterator[pb.Finding]:
+    def rejections(self, verdict: pb.Verdict, before: pb.Verdict) -> Iterator[pb.Finding]:
         """Yield the rejections of the Pod that it did not have ``before``, and that the autoscaler does not avoid.
 
         The autoscaler keeps a Pod within the bounds of LimitRanges for whole Pods, as far as its policy allows. So such
         a bound only counts if even the smallest Pod is above it, or the largest below it.
         Rejections by quotas are left out, because the caller checks quotas with all replicas.
         """
-        earlier = rejections_among(before.findings) if before is not None else []
-        known = {(finding.name, finding.explanation.at) for finding in earlier}
+        known = {(finding.name, finding.explanation.at) for finding in rejections_among(before.findings)}
         for finding in rejections_among(verdict.findings):
             explanation = finding.explanation
             if (finding.name, explanation.at) in known:
                 continue
 
-            # For a bound on the whole Pod, `at` names a sum instead of a field of the spec.
+            is_about_whole_pod = not explanation.at.startswith("spec")  # then `at` names a sum instead of a field
             avoidable_bound = explanation.at_most if self.is_largest else explanation.at_least
-            is_avoided = (
-                explanation.limit_range
-                and avoidable_bound == explanation.bound
-                and not explanation.at.startswith("spec")
-            )
+            is_avoided = explanation.limit_range and is_about_whole_pod and avoidable_bound == explanation.bound
             if not is_avoided and (explanation.limit_range or finding.field or finding.rule.house):
                 yield finding
 
     def warn_of_rejection(self, rejection: pb.Finding) -> pb.Finding:
         """Return the warning about a rejection of the Pod."""
-        is_too_large = (
-            bool(rejection.explanation.at_most) and rejection.explanation.at_most == rejection.explanation.bound
-        )
+        explanation = rejection.explanation
+        name = TOO_LARGE if explanation.at_most and explanation.at_most == explanation.bound else TOO_SMALL
         text = f"its new Pods are rejected: {rejection.summary}. Change minAllowed, maxAllowed or controlledValues"
-        return self._warning(TOO_LARGE if is_too_large else TOO_SMALL, text, rejection.explanation.resource)
+        return warning_message(name, self._at_bound(text), explanation={"resource": explanation.resource})
 
     def warn_of_shortage(self, shortage: pb.Finding) -> pb.Finding:
         """Return the warning about a finding that the namespace gets with this Pod."""
-        warning = self._warning(TOO_LARGE, shortage.summary + _LOWER_MAXIMUM_HINT, "")
-        warning.stage = shortage.stage
-        warning.explanation.CopyFrom(shortage.explanation)
+        text = self._at_bound(shortage.summary + _LOWER_MAXIMUM_HINT)
+        warning = warning_message(TOO_LARGE, text, stage=shortage.stage, explanation=shortage.explanation)
         for key in ("shortage", TOPIC):  # today's replicas have room
             warning.explanation.more.pop(key, None)
-        if beside_table := shortage.explanation.more.get(SHORT_SUMMARY):
-            warning.explanation.more[SHORT_SUMMARY] = self._at_bound(beside_table + _LOWER_MAXIMUM_HINT)
+        if short_summary := shortage.explanation.more.get(SHORT_SUMMARY):
+            warning.explanation.more[SHORT_SUMMARY] = self._at_bound(short_summary + _LOWER_MAXIMUM_HINT)
         return warning
 
     def _at_bound(self, text: str) -> str:
         bound = "largest" if self.is_largest else "smallest"
         return f"at the {bound} size that VerticalPodAutoscaler {self.scaler} can set, {text}"
-
-    def _warning(self, name: str, text: str, resource: str) -> pb.Finding:
-        return warning_message(name, self._at_bound(text), explanation={"resource": resource})
 
 
 _ResizedPod = tuple[Resize, pb.EvaluatedTemplate]

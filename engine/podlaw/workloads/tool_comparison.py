@@ -15,7 +15,7 @@ For a chart, it shows the answer for Helm, which sends 0:
 
 A comparison finds and reports the example as follows:
 
-1. ``_EmptyAmounts.add`` records the Pod. A ``Subject`` is such a Pod, or a claim, LimitRange or quota.
+1. ``_EmptyAmounts`` records the Pod. A ``Subject`` is such a Pod, or a claim, LimitRange or quota.
 2. ``_evaluate_again`` gets the answers for the other tool.
 3. Since they differ, ``find_causes`` finds the object to blame, and ``make_warnings`` points at its ``limits.cpu``.
 4. ``_leave_unchecked`` and ``_without_fix`` remove from the answer what holds for only one tool.
@@ -73,7 +73,7 @@ def _has_other_outcome(dropped: Sequence[Answer], as_zero: Sequence[Answer]) -> 
     return Outcome.NOT_CHECKED in if_zero - if_dropped
 
 
-def _name_warnings(answers: Sequence[Answer]) -> set[str]:
+def _warning_names(answers: Sequence[Answer]) -> set[str]:
     return {warning.name for answer in answers for warning in answer.warnings}
 
 
@@ -88,7 +88,7 @@ class ToolComparison:
             for subject in chain(unit.subjects, *unit.state.limit_ranges.values(), *unit.state.quotas.values()):
                 if find_empty_amounts(subject.value):
                     amounts = self._in_charts if is_sent_by_helm(subject) else self._in_plain_files
-                    amounts.add(subject, unit.name)
+                    amounts.subjects.setdefault(_key_of(subject, unit.name), []).append(subject)
         self.applied = documents_as_applied(documents) if self._in_plain_files.subjects else documents
         """The documents as Helm sends the charts, and `kubectl apply` the rest."""
 
@@ -98,73 +98,69 @@ class ToolComparison:
         ``evaluate`` gives the answers for another tool. It is called only if there are empty amounts.
         """
         if self._in_charts.subjects:
-            answers, warnings = _compare_charts(list(answers), self._written, self._in_charts, evaluate)
-            self._add_warnings(warnings)
+            answers = self._compare_charts(list(answers), evaluate)
         if self._in_plain_files.subjects:
-            answers, warnings = _compare_plain_files(list(answers), self._written, self._in_plain_files, evaluate)
-            self._add_warnings(warnings)
+            answers = self._compare_plain_files(list(answers), evaluate)
         yield from answers
+
+    def _compare_plain_files(self, answers: list[Answer], evaluate: Evaluate) -> list[Answer]:
+        """Return the answers for `kubectl apply`, corrected where a tool that stores 0 gets others."""
+        amounts = self._in_plain_files
+        dropped, as_zero = _group_by_object(answers), _evaluate_again(self._written, evaluate)
+        objects = as_zero | dropped
+        differing = {key for key in objects if _has_other_outcome(dropped[key], as_zero[key])}
+
+        causes: set[ObjectKey] = set()
+        for key, object_answers in objects.items():
+            if key in differing or _warning_names(as_zero[key]) - _warning_names(dropped[key]):
+                causes |= amounts.find_causes(object_answers[0])
+            if key in differing and not dropped[key]:
+                answers += as_zero[key]  # an object such as a Service has an answer only if it has findings
+
+        results = []
+        for answer in answers:
+            key = _key_of(answer.subject, answer.unit)
+            result = answer
+            if amounts.fix_fills_limit(answer):
+                causes.add(key)
+                result = _without_fix(answer)
+            results.append(_leave_unchecked(result) if key in differing else result)
+        self._add_warnings(amounts.make_warnings(causes, _REMOVE_KEY))
+        return results
+
+    def _compare_charts(self, helm_answers: Sequence[Answer], evaluate: Evaluate) -> list[Answer]:
+        """Return Helm's answers, corrected where they depend on the tool."""
+        amounts = self._in_charts
+        by_helm = _group_by_object(helm_answers)
+        by_kubectl = _evaluate_again(documents_as_applied(self._written, as_sent_by_kubectl), evaluate)
+
+        # The tool is in doubt only for the charts that no release names.
+        in_release = [is_in_helm_release(subject) for subject in chain(*amounts.subjects.values())]
+        if all(in_release) or EMPTY_AMOUNT in self._written.ignored:
+            by_other_tool = by_helm
+        elif any(in_release):
+            by_other_tool = _evaluate_again(documents_as_applied(self._written, as_sent_without_guess), evaluate)
+        else:
+            by_other_tool = by_kubectl
+
+        results, warnings = [], []
+        for answer in helm_answers:
+            key = _key_of(answer.subject, answer.unit)
+            if _has_rejection(by_other_tool[key]) and not _has_rejection(by_helm[key]):
+                warnings += amounts.make_warnings(amounts.find_causes(answer), _WRITE_ZERO)
+                result = _leave_unchecked(answer)
+            elif answer.refused:  # the rejection may call an empty amount 0
+                warnings += amounts.make_warnings(amounts.among_inputs(answer), _REMOVE_FROM_CHART)
+                result = _assume_helm(answer, by_kubectl[key])
+            else:
+                result = answer
+            results.append(_without_fix(result) if amounts.fix_fills_limit(result) else result)
+        self._add_warnings(warnings)
+        return results
 
     def _add_warnings(self, warnings: Iterable[Notice]) -> None:
         known = set(self._written.warnings)
         self._written.warnings += [warning for warning in dict.fromkeys(warnings) if warning not in known]
-
-
-def _compare_plain_files(
-    answers: list[Answer], documents: Documents, amounts: _EmptyAmounts, evaluate: Evaluate
-) -> tuple[list[Answer], list[Notice]]:
-    """Return the answers for `kubectl apply`, corrected where a tool that stores 0 gets others, and the warnings."""
-    dropped, as_zero = _group_by_object(answers), _evaluate_again(documents, evaluate)
-    objects = as_zero | dropped
-    differing = {key for key in objects if _has_other_outcome(dropped[key], as_zero[key])}
-
-    causes: set[ObjectKey] = set()
-    for key, object_answers in objects.items():
-        if key in differing or _name_warnings(as_zero[key]) - _name_warnings(dropped[key]):
-            causes |= amounts.find_causes(object_answers[0])
-        if key in differing and not dropped[key]:
-            answers += as_zero[key]  # an object such as a Service has an answer only if it has findings
-
-    results = []
-    for answer in answers:
-        key = _key_of(answer.subject, answer.unit)
-        result = answer
-        if amounts.fix_fills_limit(answer):
-            causes.add(key)
-            result = _without_fix(answer)
-        results.append(_leave_unchecked(result) if key in differing else result)
-    return results, amounts.make_warnings(causes, _REMOVE_KEY)
-
-
-def _compare_charts(
-    helm_answers: Sequence[Answer], documents: Documents, amounts: _EmptyAmounts, evaluate: Evaluate
-) -> tuple[list[Answer], list[Notice]]:
-    """Return Helm's answers, corrected where they depend on the tool, and warnings about the causes."""
-    by_helm = _group_by_object(helm_answers)
-    by_kubectl = _evaluate_again(documents_as_applied(documents, as_sent_by_kubectl), evaluate)
-
-    # The tool is in doubt only for the charts that no release names.
-    in_release = [is_in_helm_release(subject) for subject in chain(*amounts.subjects.values())]
-    if all(in_release) or EMPTY_AMOUNT in documents.ignored:
-        by_other_tool = by_helm
-    elif any(in_release):
-        by_other_tool = _evaluate_again(documents_as_applied(documents, as_sent_without_guess), evaluate)
-    else:
-        by_other_tool = by_kubectl
-
-    results, warnings = [], []
-    for answer in helm_answers:
-        key = _key_of(answer.subject, answer.unit)
-        if _has_rejection(by_other_tool[key]) and not _has_rejection(by_helm[key]):
-            warnings += amounts.make_warnings(amounts.find_causes(answer), _WRITE_ZERO)
-            result = _leave_unchecked(answer)
-        elif answer.refused:  # the rejection may call an empty amount 0
-            warnings += amounts.make_warnings(amounts.among_inputs(answer), _REMOVE_FROM_CHART)
-            result = _assume_helm(answer, by_kubectl[key])
-        else:
-            result = answer
-        results.append(_without_fix(result) if amounts.fix_fills_limit(result) else result)
-    return results, warnings
 
 
 def _has_rejection(answers: Iterable[Answer]) -> bool:
@@ -190,10 +186,6 @@ class _EmptyAmounts:
 
     def __init__(self) -> None:
         self.subjects: dict[ObjectKey, list[Subject]] = {}
-
-    def add(self, subject: Subject, unit: str) -> None:
-        """Record a subject that has an empty amount."""
-        self.subjects.setdefault(_key_of(subject, unit), []).append(subject)
 
     def among_inputs(self, answer: Answer) -> set[ObjectKey]:
         """Return which of an object, its LimitRanges and its quotas have empty amounts."""
