@@ -18,8 +18,8 @@ from podlaw.repositories.dividing.units import UnitReader, Units
 def assign_clusters(units: Units, plain: PlainFiles) -> tuple[Units, dict[Path, set[str]]]:
     """Set ``unit.clusters``, and divide the units whose clusters differ. Also return those of each plain file."""
     deployed = Deployed(units, plain.reader)
-    of_argo = (target for target in deployed.known_targets if target.path and not target.is_flux)
-    plain.reader.deployed_by_argo.update(target.folder for target in of_argo)
+    argo_targets = (target for target in deployed.known_targets if target.path and not target.is_flux)
+    plain.reader.deployed_by_argo.update(target.folder for target in argo_targets)
     destinations = list(deployed.destinations())
     clusters_by_file: dict[Path, set[str]] = defaultdict(set)
     for content, cluster, _ in destinations:
@@ -48,17 +48,17 @@ def _assign_clusters_of_releases(deployed: Deployed) -> None:
 
 
 class _ClusterContents:
-    """What each cluster gets."""
+    """The LimitRanges and quotas in each namespace of each cluster, and the paths that deploy workloads there."""
 
     def __init__(self, destinations: Iterable[Destination]) -> None:
         self._constraints: dict[tuple[str, str], dict[Hashable, Subject]] = defaultdict(dict)
-        self._users: dict[tuple[str, str], set[Hashable]] = defaultdict(set)
+        self._workload_paths: dict[tuple[str, str], set[Hashable]] = defaultdict(set)
         for content, cluster, _ in destinations:
             for subject in content.subjects:
                 if subject.kind in LIMITING:
                     self._constraints[cluster, subject.namespace][describe_constraint(subject)] = subject
                 else:
-                    self._users[cluster, subject.namespace].add(content.path)
+                    self._workload_paths[cluster, subject.namespace].add(content.path)
 
     def group(self, clusters: Iterable[str], namespaces: Iterable[str]) -> list[frozenset[str]]:
         """Return the groups of clusters that give the same answers in some namespaces."""
@@ -76,7 +76,7 @@ class _ClusterContents:
         """Return what the answers in a namespace depend on: its constraints, and who else uses its quotas."""
         constraints = self._constraints.get((cluster, namespace), {})
         has_quota = any(constraint.kind == QUOTA for constraint in constraints.values())
-        return frozenset(constraints), frozenset(self._users[cluster, namespace] if has_quota else ())
+        return frozenset(constraints), frozenset(self._workload_paths[cluster, namespace] if has_quota else ())
 
 
 def _copy_for_clusters(units: Units, contents: _ClusterContents, reader: UnitReader) -> Units:

@@ -19,15 +19,14 @@ from podlaw.manifests.problems.notices import UNAPPLIED_PATCH, Notice
 from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.delivery.deployed import Deployed, Deployer, list_possible_folders, unapplied_settings
 from podlaw.repositories.delivery.patched_children import may_move, may_patch
-from podlaw.repositories.deployers.gitops import (
+from podlaw.repositories.deployers.applied_settings import (
     MOVING_SETTINGS,
     RENAMING_SETTINGS,
-    Content,
-    DeployedFolder,
-    is_deployer,
+    has_other_values,
     may_change_amounts,
+    release_settings,
 )
-from podlaw.repositories.deployers.settings_in_files import has_other_values, release_settings
+from podlaw.repositories.deployers.gitops import Content, DeployedFolder, is_deployer
 from podlaw.repositories.dividing.gaps import note_gap, withdraw_admission
 from podlaw.repositories.dividing.unread_objects import Role, Unread, role_of, scan_chart, scan_kustomizations
 from podlaw.repositories.inputs.files import is_within, real
@@ -35,7 +34,7 @@ from podlaw.repositories.inputs.sources import STANDARD_INPUT
 
 
 class DeployerGaps:
-    """Finds what gaps hold by following the deployers, and withdraws the admission of the workloads that it meets."""
+    """Finds what gaps hold, and keeps those workloads from counting as admitted. A ``title`` names a gap."""
 
     def __init__(self, deployed: Deployed) -> None:
         self._deployed = deployed
@@ -58,10 +57,10 @@ class DeployerGaps:
         for deployer in self._deployers:
             unread: list[Unread] = []
             for target in deployer.targets:
-                held = self._examine(target, deployer.subject.title)
-                # A piped deployer, or one that names the upstream of a fork, costs ticks but fails no run.
+                affected = self._find_affected(target, deployer.subject.title)
+                # A piped deployer, or one that names the upstream of a fork, withdraws admissions but fails no run.
                 if target.may_be_own_source and deployer.subject.file != STANDARD_INPUT:
-                    unread += held
+                    unread += affected
             if not is_deployer(deployer.subject) and not text_at(deployer.subject.value, "spec", "targetNamespace"):
                 unread = [item._replace(namespace=EVERYWHERE) for item in unread]  # a HelmRelease itself may be moved
             if unread:
@@ -83,12 +82,12 @@ class DeployerGaps:
         unit.unchecked = [*(item for item in unit.unchecked if item is not old), new]
         note_gap(unit, new, unread, self._reader.settings, clusters=clusters)
 
-    def _examine(self, target: DeployedFolder, title: str) -> list[Unread]:
-        """Return what the deployer with a ``title`` may change in a target, in ways that podlaw does not follow."""
+    def _find_affected(self, target: DeployedFolder, title: str) -> list[Unread]:
+        """Return the objects of a target that unapplied settings may change, and withdraw their admission."""
         contents = self._list_contents(target)
         settings = unapplied_settings(target, contents)
         lacks_values = any(content.is_chart and has_other_values(content.settings, target) for content in contents)
-        may_change_any_object = lacks_values or self._reach_all_objects(settings, target)
+        may_change_any_object = lacks_values or self._affect_all_objects(settings, target)
         has_failed_build = target.build_path in self._reader.failed_builds
         if not (may_change_any_object or may_change_amounts(settings) or has_failed_build):
             return []
@@ -102,18 +101,18 @@ class DeployerGaps:
             keeps_admission = lacks_values and self._is_deployed_as_read(content)
             if not keeps_admission:
                 withdraw_admission(content.unit, subjects, reason)
-            unread += self._follow([_describe(subject, content, target) for subject in subjects], title)
+            unread += self._follow_deployers([_as_unread(subject, content, target) for subject in subjects], title)
 
         unbuilt = self._scan_unbuilt(target, contents, settings)
-        unread += self._follow([item._replace(namespace=_move(item.namespace, target)) for item in unbuilt], title)
-        return unread
+        moved = [item._replace(namespace=_move_namespace(item.namespace, target)) for item in unbuilt]
+        return unread + self._follow_deployers(moved, title)
 
-    def _reach_all_objects(self, settings: list[str], target: DeployedFolder) -> bool:
+    def _affect_all_objects(self, settings: list[str], target: DeployedFolder) -> bool:
         """Whether unapplied settings matter for each object of a target, and not only for what its patches select."""
         if may_change_amounts(set(settings) - {"patches", "kustomize.patches"}):
             return True
         renames = not RENAMING_SETTINGS.isdisjoint(settings)
-        return renames and any(self._copies[name] > 1 for name in self._list_names(target))
+        return renames and any(self._copy_counts[key] > 1 for key in self._list_object_keys(target))
 
     def _scan_unbuilt(self, target: DeployedFolder, contents: list[Content], settings: list[str]) -> Iterator[Unread]:
         """Yield the objects that no unit has, because only other values switch them on, or only a build shows them."""
@@ -124,15 +123,15 @@ class DeployerGaps:
             yield from scan_kustomizations(self._scanner.as_flux_builds(target.folder, components), self._reader)
 
     @cached_property
-    def _copies(self) -> Counter[tuple[str, ...]]:
+    def _copy_counts(self) -> Counter[tuple[str, ...]]:
         """How often each object is deployed. If the copies get other names, a quota counts them all."""
         distinct = {(item.subject.object_key, target) for item in self._deployers for target in item.targets}
-        return Counter(name for _, target in distinct for name in self._list_names(target))
+        return Counter(key for _, target in distinct for key in self._list_object_keys(target))
 
-    def _list_names(self, target: DeployedFolder) -> Iterator[tuple[str, ...]]:
+    def _list_object_keys(self, target: DeployedFolder) -> Iterator[tuple[str, ...]]:
         for content in self._list_contents(target):
             for subject in content.subjects:
-                yield target.cluster, _describe(subject, content, target).namespace, subject.kind, subject.name
+                yield target.cluster, _as_unread(subject, content, target).namespace, subject.kind, subject.name
 
     def _is_deployed_as_read(self, chart: Content) -> bool:
         """Whether another deployer gives a chart the values that it was rendered with."""
@@ -141,14 +140,14 @@ class DeployerGaps:
 
     def _list_contents(self, target: DeployedFolder) -> list[Content]:
         """Return what was read of a target; with ``--no-render``, that includes the files of its kustomizations."""
-        contents = self._deployed.read_contents(target)
+        contents = self._deployed.contents_of(target)
         if not self._reader.settings.render:
             kustomizations = self._scanner.closure(self._deployed.list_target(target))
             files = (file for kustomization in kustomizations for file in kustomization.resources)
             contents += (content for file in files for content in self._deployed.contents.get(file, ()))
         return contents
 
-    def _follow(self, found: Sequence[Unread], title: str) -> list[Unread]:
+    def _follow_deployers(self, found: Sequence[Unread], title: str) -> list[Unread]:
         """Return the objects of a gap, with all that the deployers among them deploy from this checkout."""
         unread = [item for item in found if item.deployer is None]
         waiting = [item.deployer for item in found if item.deployer is not None]
@@ -184,9 +183,9 @@ class DeployerGaps:
             namespaces = set() if is_deployed else {item.namespace}
             for target in self._targets:
                 if any(is_within(file, self._possible_folders(target)) for file in (anchor, item.file)):
-                    namespaces.add(_move(item.namespace, target))
+                    namespaces.add(_move_namespace(item.namespace, target))
             placed += [item._replace(namespace=name or namespace) for name in namespaces]
-        return self._follow(placed, title)
+        return self._follow_deployers(placed, title)
 
 
 def _certainly_deploys(target: DeployedFolder, file: Path) -> bool:
@@ -203,19 +202,19 @@ def _select(role: Role, contents: Iterable[Content]) -> list[Subject]:
     return [subject for content in contents for subject in _list_relevant(content) if role_of(subject) is role]
 
 
-def _describe(subject: Subject, content: Content, target: DeployedFolder) -> Unread:
+def _as_unread(subject: Subject, content: Content, target: DeployedFolder) -> Unread:
     """Return an object that was read, in the namespace that a target may give it."""
     written = "" if content.may_lack_namespace(subject) else subject.namespace
-    namespace = _move(EVERYWHERE if may_move(target.overlay, subject) else written, target)
+    namespace = _move_namespace(EVERYWHERE if may_move(target.overlay, subject) else written, target)
     role = role_of(subject)
     return Unread(role, namespace, real(subject.file), subject if role is Role.DEPLOYER else None)
 
 
-def _move(written: str, target: DeployedFolder) -> str:
+def _move_namespace(written: str, target: DeployedFolder) -> str:
     """Return the namespace that a target gives to an object with a ``written`` one; "" if neither names one."""
     if MOVING_SETTINGS.intersection(target.unapplied):  # such as a `templatePatch`, which can set any destination
         return EVERYWHERE
-    if not target.namespace or (written and not target.moves_all):  # Argo CD only fills in a missing namespace
+    if not target.namespace or (written and not target.overrides_namespace):  # Argo CD only fills in a missing one
         return written
     if "{{" in target.namespace:  # a parameter of an ApplicationSet that podlaw could not fill in
         return EVERYWHERE

@@ -1,7 +1,8 @@
 """Lets a HelmRelease count as checked if its chart was rendered as Flux does it, and under the right constraints.
 
 A HelmRelease does not show its Pods, so at first it is reported as not checked, and uses an unknown part of the quotas.
-The HelmRelease and the rendering of its chart are usually in different *units*.
+Before units share their quotas, ``substitute_renderings`` counts the Pods of its rendered chart instead. Only after
+that can ``check_releases`` tell whether the chart got the right constraints; if not, it undoes the substitution.
 """
 
 from collections.abc import Iterable, Sequence
@@ -16,10 +17,10 @@ from podlaw.repositories.deployers.gitops import Content
 
 
 class Substitution(NamedTuple):
-    """A rendering that counts against quotas in the place of a HelmRelease, in these namespaces."""
+    """The renderings of a chart that count against quotas in the place of a HelmRelease, in these namespaces."""
 
     release: Release
-    rendering: Content
+    renderings: list[Content]
     namespaces: list[str]
 
 
@@ -28,33 +29,33 @@ def substitute_renderings(deployed: Deployed) -> list[Substitution]:
     substitutions = []
     for chart, releases in deployed.releases.items():
         for release in releases:
-            unknown_users = release.content.unit.state.unknown_users
-            namespaces = [name for name, users in unknown_users.items() if release.subject in users]
-            for rendering in filter(release.is_rendered_as, deployed.contents.get(chart, ())):
-                substitutions.append(Substitution(release, rendering, namespaces))
+            if renderings := list(filter(release.is_rendered_as, deployed.contents.get(chart, ()))):
+                unknown_users = release.content.unit.state.unknown_users
+                namespaces = [name for name, users in unknown_users.items() if release.subject in users]
                 for name in namespaces:
                     unknown_users[name] = [user for user in unknown_users[name] if user is not release.subject]
+                substitutions.append(Substitution(release, renderings, namespaces))
     return substitutions
 
 
 def check_releases(
     deployed: Deployed, substitutions: Sequence[Substitution], shared: Sequence[SharedNamespace]
 ) -> bool:
-    """Drop the notices about the releases that are checked, and undo the other substitutions. Say if there are any."""
-    for release, rendering, _ in substitutions:
+    """Drop the notices about the checked releases, and undo the other substitutions. Return whether any was undone."""
+    for release, renderings, _ in substitutions:
         unit = release.content.unit
-        is_wrong = release.chart.unapplied or _misses_quota_users(rendering, unit, shared)
         notices = _list_notices(release)
-        if len(notices) == 1 and not is_wrong and not _has_wrong_constraints(rendering, release, deployed):
+        if len(notices) != 1 or release.chart.unapplied:
+            continue
+        added_up = (rendering for rendering in renderings if not _misses_quota_users(rendering, unit, shared))
+        if any(_has_right_constraints(rendering, release, deployed) for rendering in added_up):
             unit.unchecked.remove(notices[0])
             unit.skipped[release.subject.kind] += 1
 
     undone = [substitution for substitution in substitutions if _list_notices(substitution.release)]
     for release, _, namespaces in undone:
         for namespace in namespaces:
-            users = release.content.unit.state.unknown_users[namespace]
-            if release.subject not in users:  # it may match several renderings
-                users.append(release.subject)
+            release.content.unit.state.unknown_users[namespace].append(release.subject)
     return bool(undone)
 
 
@@ -62,8 +63,8 @@ def _list_notices(release: Release) -> list[Notice]:
     return [notice for notice in release.content.unit.unchecked if notice.title == release.subject.title]
 
 
-def _has_wrong_constraints(rendering: Content, release: Release, deployed: Deployed) -> bool:
-    """Whether a rendering lacks a constraint that may apply to its HelmRelease, or got any other.
+def _has_right_constraints(rendering: Content, release: Release, deployed: Deployed) -> bool:
+    """Whether a rendering got each LimitRange and quota that may apply to its HelmRelease, and no other.
 
     Even one too many is wrong, because its defaults can hide a rejection.
     """
@@ -73,10 +74,10 @@ def _has_wrong_constraints(rendering: Content, release: Release, deployed: Deplo
             expected += unit.state.all_constraints_in(namespace)
         applied = rendering.unit.state.all_constraints_in(namespace)
         if not (_includes(applied, expected) and _includes(expected, applied)):
-            return True
-        if not {item.source for item in foreign}.isdisjoint(item.source for item in applied):
-            return True
-    return False
+            return False
+        if {item.source for item in foreign} & {item.source for item in applied}:
+            return False
+    return True
 
 
 def _deployed_with(release: Release, units: Sequence[Documents]) -> list[Documents]:
@@ -94,7 +95,7 @@ def _deployed_with(release: Release, units: Sequence[Documents]) -> list[Documen
 
 
 def _includes(constraints: Iterable[Subject], others: Iterable[Subject]) -> bool:
-    """Whether the constraints have the content of all others. Places do not tell: overlays share that of their base."""
+    """Whether each of the others has the spec of a constraint. Files prove nothing, as overlays share their base's."""
     contents = [(constraint.kind, constraint.value.get("spec")) for constraint in constraints]
     return all((other.kind, other.value.get("spec")) in contents for other in others)
 

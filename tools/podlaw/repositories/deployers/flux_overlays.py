@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.decoding.decoder import encode
-from podlaw.manifests.json_path import Steps, at, items_at, text_at
+from podlaw.manifests.json_path import Steps, at, fields_at, items_at, text_at
 from podlaw.manifests.units.subjects import FieldInFile, Subject
 from podlaw.repositories.inputs.files import real
 
@@ -26,7 +26,7 @@ class Variables(NamedTuple):
 
     values: Mapping[str, str]
     are_all: bool = False
-    """Whether Flux substitutes, and has no other source, so that any other variable gets its default."""
+    """Whether Flux has only these variables, so that it gives any other its default."""
 
     def substitute(self, text: str) -> str:
         """Replace variables as Flux does (``SubstituteVariables``). Those without a known value stay."""
@@ -45,17 +45,17 @@ class FluxOverlay:
     """What a deployer adds to its folder. The default stands for no additions."""
 
     digest: str = ""
-    """It differs between deployers, so that a patch can be traced to its own file."""
+    """A hash of the additions and the deployer. Overlays are compared by it, so a patch is traced to its own file."""
     fields: Mapping[str, Any] = field(default_factory=dict, compare=False)
-    """The entries for the kustomization. Without them, a folder is misread; without the variables, less well known."""
+    """What it appends to the kustomization, such as ``patches``. Unlike variables, these are a gap if unapplied."""
     variables: Variables = field(default=Variables({}), compare=False)
     steps: Steps = field(default=(), compare=False)
-    """The path of those entries in the deployer."""
+    """Where the ``fields`` are written in the deployer's manifest."""
     patch_file: Path | None = field(default=None, compare=False)
     """The ``.argocd-source*.yaml`` whose patches replace those of the deployer."""
 
     def path_in(self, folder: Path) -> Path:
-        """Return the path that stands for the folder with these additions. No file has it."""
+        """Return a made-up path that identifies the folder with these additions."""
         return folder / f"(Flux {self.digest})"
 
 
@@ -70,9 +70,7 @@ def make_overlay(deployer: Subject, steps: Steps, fields: Mapping[str, Any], var
 
 def variables_of(spec: Any) -> Variables:
     """Return the variables of a Flux Kustomization. Without any, Flux does not substitute at all."""
-    written = at(spec, ("postBuild", "substitute"))
-    if not isinstance(written, dict):
-        return Variables({})
+    written = fields_at(spec, "postBuild", "substitute")
     values = {name: value.replace("\n", "") for name, value in written.items() if isinstance(value, str)}
     has_sources = at(spec, ("postBuild", "substituteFrom"))
     return Variables(values, are_all=bool(values) and values.keys() == written.keys() and not has_sources)

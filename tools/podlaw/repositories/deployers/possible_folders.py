@@ -15,7 +15,8 @@ from typing import Any, Final
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.deployers.generators import path_parameters, run_generator
-from podlaw.repositories.deployers.gitops import DeployedFolder, template_targets
+from podlaw.repositories.deployers.gitops import DeployedFolder
+from podlaw.repositories.deployers.targets import template_targets
 
 _EXPRESSION: Final = re.compile(r"\{\{[^{}]*\}\}")
 _MAX_COMBINATIONS: Final = 1000
