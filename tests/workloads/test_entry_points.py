@@ -69,7 +69,7 @@ def test_each_entry_point_has_the_expected_outcome(podlaw, policy, server, tmp_p
     case = json.loads(podlaw("cases", "record", "-f", file).out)
     outcomes["record"] = outcome_of([case["expect"]["admission"]["allowed"]])
     options = parser().parse_args(["rules", "diff", "rules", "rules", "-f", str(file)])
-    compared = [entry.answers.new for entry in compare_supplied(options, policy, policy) if entry.answers]
+    compared = [entry.answers.new for entry in compare_supplied(options, policy, policy).requests]
     outcomes["rules diff"] = outcome_of(result.outcome == "admitted" for result in compared)
     with grpc.insecure_channel(server.address) as channel:
         stub, request = PolicyServiceStub(channel), request_with(case["input"], pb.EvaluateRequest())

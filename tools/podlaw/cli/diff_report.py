@@ -6,14 +6,14 @@ import sys
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
 import yaml
 
 from podlaw.analysis.policy_differences import Difference, PolicyResult
 from podlaw.authoring.diff.counterexamples import Counterexample, Searched
 from podlaw.authoring.diff.rule_changes import RuleChange
-from podlaw.cli.diff_inputs import Compared
+from podlaw.cli.diff_inputs import Compared, ComparedInput
 from podlaw.cli.diff_nodes import Reordering
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable_json
@@ -24,7 +24,6 @@ from podlaw.engine import Request
 from podlaw.engine.values.records import Record
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.objects.names import counted
-from podlaw.manifests.problems.notices import Notice
 
 _MAX_NAMES: Final = 5
 """The most objects that are named for one rule."""
@@ -32,44 +31,16 @@ _MAX_TEXTS: Final = 3
 """The most texts of an answer that are shown."""
 
 
-class ChangedAnswer(NamedTuple):
-    """One of the user's objects that the two policies answer differently."""
-
-    entry: Compared
-    result: Difference
-
-
 class Report(Record, frozen=True):
     """The result of comparing two policies."""
 
     changes: list[RuleChange]
-    requests: Sequence[Compared]
-    """The user's requests."""
-    answers: dict[str, list[ChangedAnswer]]
-    """By the rule that changes them."""
+    supplied: ComparedInput
+    answers: dict[str, list[Compared]]
+    """The user's requests whose answers differ, by the rule that changes them."""
     searched: list[Searched]
     """The result of each search for a counter-example."""
     version_notes: Sequence[str] = ()
-
-    @property
-    def given(self) -> int:
-        """How many of the requests were compared."""
-        return sum(entry.answers is not None for entry in self.requests)
-
-    @property
-    def unchecked(self) -> list[Notice]:
-        """Why the others were not."""
-        return [Notice(entry.title, entry.unchecked) for entry in self.requests if entry.unchecked]
-
-    @property
-    def on_node(self) -> list[Compared]:
-        """The objects whose answers about their node differ, such as whether they are evicted."""
-        return [entry for entry in self.requests if entry.on_node]
-
-    @property
-    def missing_calls(self) -> int:
-        """How many calls the decision logs have lost."""
-        return sum(entry.missing_calls for entry in self.requests)
 
     @property
     def examples(self) -> list[tuple[RuleChange, Counterexample]]:
@@ -92,11 +63,12 @@ def _difference_lines(diff: Report, style: Style) -> Iterator[str]:
     yield from _section("Rules that differ", _change_blocks(diff.changes, style), style)
 
     total = sum(map(len, diff.answers.values()))
+    requests = counted(len(diff.supplied.requests), "request")
     answers = [_affected_object_lines(rule, objects, style) for rule, objects in diff.answers.items()]
-    yield from _section(f"Answers that differ: {total} of {counted(diff.given, 'request')}", answers, style)
+    yield from _section(f"Answers that differ: {total} of {requests}", answers, style)
 
-    on_node = _node_blocks(diff.on_node, style)
-    yield from _section(f"Answers that differ on the node: {len(diff.on_node)}", on_node, style)
+    on_node = _node_blocks(diff.supplied.on_node, style)
+    yield from _section(f"Answers that differ on the node: {len(diff.supplied.on_node)}", on_node, style)
 
     examples = [_example_lines(change, example, style) for change, example in diff.examples]
     yield from _section("Counter-examples", examples, style)
@@ -115,9 +87,9 @@ def _section(title: str, blocks: Sequence[Iterable[str]], style: Style) -> Itera
 
 def _closing_lines(diff: Report, style: Style) -> Iterator[str]:
     """Yield where no difference was found, the notes about versions, and what was not checked."""
-    answers_differ = bool(diff.answers or diff.on_node)
-    if not answers_differ and (diff.given or not diff.changes):
-        yield f"no difference found in {counted(diff.given, 'given request')}"
+    answers_differ = bool(diff.answers or diff.supplied.on_node)
+    if not answers_differ and (diff.supplied.requests or not diff.changes):
+        yield f"no difference found in {counted(len(diff.supplied.requests), 'given request')}"
     for search in diff.searched:
         if search.example is None or search.may_hide_more:
             sought = "other outcome" if search.example else "difference"
@@ -128,9 +100,9 @@ def _closing_lines(diff: Report, style: Style) -> Iterator[str]:
             else:
                 yield f"{search.change.name}: no {sought} found in {tried}"
 
-    yield from style.paragraph(describe_missing(diff.missing_calls), 0)
+    yield from style.paragraph(describe_missing(diff.supplied.missing_calls), 0)
     yield from diff.version_notes
-    notices = [replace(notice, text=f"not checked: {notice.text}") for notice in diff.unchecked]
+    notices = [replace(notice, text=f"not checked: {notice.text}") for notice in diff.supplied.unchecked]
     yield from notice_lines("error", notices, style, 1)
 
 
@@ -164,13 +136,13 @@ def _justify(left: str, right: str, style: Style) -> str:
     return f"{left}{' ' * padding}{right}" if padding > 1 else f"{left}\n    {right}"
 
 
-def _affected_object_lines(rule: str, objects: Sequence[ChangedAnswer], style: Style) -> Iterator[str]:
+def _affected_object_lines(rule: str, objects: Sequence[Compared], style: Style) -> Iterator[str]:
     """Yield how many answers a rule changes in which way, and the names of the first objects."""
-    effects = Counter(_describe_effect(entry, result) for entry, result in objects)
+    effects = Counter(map(_describe_effect, objects))
     counts = ", ".join(f"{count} {effect}" for effect, count in effects.items())
     yield from style.paragraph(f"{rule}: {counts}", 2, 2)
 
-    yield from style.paragraph(_list_names(entry.title for entry, _ in objects), 4)
+    yield from style.paragraph(_list_names(entry.title for entry in objects), 4)
 
 
 def _list_names(titles: Iterable[str]) -> str:
@@ -179,18 +151,18 @@ def _list_names(titles: Iterable[str]) -> str:
     return f"{names}, and {len(distinct) - _MAX_NAMES} more" if len(distinct) > _MAX_NAMES else names
 
 
-def _describe_effect(entry: Compared, result: Difference) -> str:
-    if result.old.outcome != result.new.outcome:
-        return f"now {result.new.outcome}"
+def _describe_effect(entry: Compared) -> str:
+    if entry.answers.old.outcome != entry.answers.new.outcome:
+        return f"now {entry.answers.new.outcome}"
     return "now failing" if entry.fails else "with other details"
 
 
-def _node_blocks(entries: Sequence[Compared], style: Style) -> list[list[str]]:
+def _node_blocks(entries: Iterable[tuple[str, Sequence[NodeDifference]]], style: Style) -> list[list[str]]:
     """Return each change once, below the objects that share it. Changes of eviction come first."""
     titles_by_change: dict[NodeDifference, dict[str, None]] = defaultdict(dict)
-    for entry in entries:
-        for change in entry.on_node:
-            titles_by_change[change][entry.title] = None
+    for title, changes in entries:
+        for change in changes:
+            titles_by_change[change][title] = None
     changes_by_titles = defaultdict(list)
     for change, titles in titles_by_change.items():
         changes_by_titles[tuple(titles)].append(change)
@@ -252,21 +224,21 @@ def _diff_data(diff: Report) -> dict[str, Any]:
     """Return what ``-o json`` prints."""
     answers = []
     for rule, objects in diff.answers.items():
-        for entry, result in objects:
-            answers.append({"rule": rule, "object": entry.title, **_both_answers_data(result)})
+        for entry in objects:
+            answers.append({"rule": rule, "object": entry.title, **_both_answers_data(entry.answers)})
 
     on_node = []
-    for entry in diff.on_node:
-        for change in entry.on_node:
+    for title, changes in diff.supplied.on_node:
+        for change in changes:
             for part in _list_positions(change):
-                on_node.append({"object": entry.title, "path": part.place, "old": part.recorded, "new": part.answered})
+                on_node.append({"object": title, "path": part.place, "old": part.recorded, "new": part.answered})
 
     return {
         "rules": [_change_data(change) for change in diff.changes],
         "versions": diff.version_notes,
-        "compared": diff.given,
-        "missingCalls": diff.missing_calls,
-        "notChecked": [{"title": notice.title, "text": notice.text} for notice in diff.unchecked],
+        "compared": len(diff.supplied.requests),
+        "missingCalls": diff.supplied.missing_calls,
+        "notChecked": [{"title": notice.title, "text": notice.text} for notice in diff.supplied.unchecked],
         "answers": answers,
         "onNode": on_node,
         "generated": [_search_data(search) for search in diff.searched],
