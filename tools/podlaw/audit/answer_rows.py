@@ -1,9 +1,10 @@
-"""Turns the answers about one Pod or claim into rows.
+"""Turns the answers about one Pod or claim into the :mod:`.rows` of an audit.
 
-An admitted Pod gives an ``ANSWERED`` row, and a ``REQUESTS`` row for each resource. Its findings add further rows. If
-two sides are compared, only what differs between them adds any.
+Each Pod gives an ``ANSWERED`` row, and an admitted one a ``REQUESTS`` row for each resource. One that exceeds two
+maximums of a LimitRange gives a ``REJECTED`` row for the first, and an ``ALSO_REJECTED`` row for the second.
 
-An audit of one side uses ``Change.first``, which has the same findings, all of them new.
+A ``Change`` has the old and the new answer, and only findings that differ between them give rows. In an audit that
+compares nothing, the old answer is empty, so all findings are new.
 """
 
 from collections import Counter
@@ -19,14 +20,14 @@ from podlaw.workloads.answer import Answer
 from podlaw.workloads.changes import Change
 from podlaw.workloads.saved_failures import SAVED_FAILURE, SAVED_RESIZE, SAVED_SHORTAGE
 
-SAVED: Final = (SAVED_FAILURE, SAVED_SHORTAGE, SAVED_RESIZE)
-"""The findings that quote a status."""
+STATUS_FINDINGS: Final = (SAVED_FAILURE, SAVED_SHORTAGE, SAVED_RESIZE)
 
 
 class Label(NamedTuple):
     """What the rows call an object."""
 
     source: str
+    """``RUNNING`` or ``PLANNED``."""
     workload: str
     namespace: str
     cluster: str
@@ -44,13 +45,7 @@ class Label(NamedTuple):
         """Yield a row for each distinct finding. Only the first counts the object, under the rule ``cause`` if any."""
         distinct = dict.fromkeys((finding.name, labelled(finding)) for finding in findings)
         for number, (rule, text) in enumerate(distinct):
-            yield self.row(kind.further, rule, text) if number else self.row(kind, cause or rule, text)
-
-
-class _Difference(NamedTuple):
-    rule: str
-    """Empty if it is not known."""
-    text: str
+            yield self.row(kind, cause or rule, text) if number == 0 else self.row(kind.further, rule, text)
 
 
 def count_rows(label: Label, change: Change, question: Question) -> Tally:
@@ -66,16 +61,16 @@ def count_rows(label: Label, change: Change, question: Question) -> Tally:
 
 
 def doubt_rows(label: Label, change: Change) -> Iterator[Row]:
-    """Yield why the last side leaves an object unchecked, and repeat that as a failure if it is a new one."""
+    """Yield why an object is not checked, and repeat that as a failure if it fails only the new answer."""
     if change.new.why_not_checked and change.new.reason:
         yield RemarkRow(RowKind.NOT_CHECKED, label.title, change.new.reason)
     if change.has_new_doubt:
         yield RemarkRow(RowKind.FAILURE, label.title, change.new.reason)
 
 
-def is_own(finding: str, answer: Answer) -> bool:
+def is_per_replica(name: str, answer: Answer) -> bool:
     """Whether a finding of this name is about the Pod or claim alone, and not about its whole object or namespace."""
-    return finding not in answer.shared_findings and finding not in SAVED
+    return name not in answer.shared_findings and name not in STATUS_FINDINGS
 
 
 def find_error(change: Change, question: Question) -> str:
@@ -97,27 +92,23 @@ def _add_requests(tally: Tally, label: Label, by_side: Iterable[Answer]) -> None
 
 def _warning_rows(label: Label, answer: Answer) -> Iterator[Row]:
     """Yield the warnings about an object. Of a rejected one, only those of house rules count."""
-    warnings = [warning for warning in answer.warnings if is_own(warning.name, answer)]
+    warnings = [warning for warning in answer.warnings if is_per_replica(warning.name, answer)]
     if not answer.refused:
         yield from (RemarkRow(RowKind.WARNING, label.title, labelled(warning)) for warning in warnings)
     yield from label.rows(RowKind.HOUSE_WARNING, (warning for warning in warnings if warning.rule.house))
 
 
 def _rejection_rows(label: Label, change: Change, cause: str = "") -> Iterator[Row]:
-    """Yield the new rejections, preferably those that Kubernetes reports."""
-    own = [finding for finding in change.new_rejections if is_own(finding.name, change.new)]
+    """Yield the new rejections. If Kubernetes reports some of them, the others are left out."""
+    own = [finding for finding in change.new_rejections if is_per_replica(finding.name, change.new)]
     reported = [finding for finding in own if finding.reported]
     return label.rows(RowKind.REJECTED, reported or own, cause)
 
 
 def _difference_rows(label: Label, change: Change, question: Question) -> Iterator[Row]:
-    """Yield what differs between two sides. Another outcome says enough."""
-    old_side, new_side = question.sides
-    differences = _list_differences(change)
-    # Within one Kubernetes version, a difference that names its rule needs no slow search for the cause.
-    names_cause = old_side.kubernetes == new_side.kubernetes and any(difference.rule for difference in differences)
-    cause = change.cause.finding if differences and not names_cause and change.cause else ""
-
+    """Yield what differs between two sides. If the outcome differs, the details are left out."""
+    detail = _describe_detail(label, change)
+    cause = _find_cause(change, detail, question) if detail else ""
     if change.new_rejections:
         yield from _rejection_rows(label, change, cause)
         return
@@ -132,17 +123,24 @@ def _difference_rows(label: Label, change: Change, question: Question) -> Iterat
         is_class = changed.kind == "conclusion" and changed.name in declared and declared[changed.name].words
         if is_class and changed.before and changed.after:  # one of a few words, such as the QoS class
             yield ClassRow(RowKind.QOS_CHANGE, changed.before, changed.after)
-
-    # One difference stands for all, preferably one that names its rule.
-    if differences:
-        shown = next((difference for difference in differences if difference.rule), differences[0])
-        yield label.row(RowKind.CHANGED, cause or shown.rule, shown.text)
+    if detail:
+        yield detail._replace(rule=cause or detail.rule)
 
 
-def _list_differences(change: Change) -> list[_Difference]:
-    """Return what is new in the Pod or claim, and then what is gone."""
-    changes = [changed for changed in change.differences if changed.kind != "outcome"]
-    added = [_Difference(item.new.rule_name, item.new.summary) for item in changes if item.new]
-    lost = [_Difference(item.old.rule_name, f"no longer {item.old.summary}") for item in changes if item.old]
-    differences = sorted(added) + sorted(lost)
-    return [item for item in differences if is_own(item.rule, change.old) and is_own(item.rule, change.new)]
+def _describe_detail(label: Label, change: Change) -> FindingRow | None:
+    """Return one row for all that differs in a Pod or claim besides its outcome, preferably one that names a rule."""
+    details = [item for item in change.differences if item.kind != "outcome"]
+    added = sorted((item.new.rule_name, item.new.summary) for item in details if item.new)
+    lost = sorted((item.old.rule_name, f"no longer {item.old.summary}") for item in details if item.old)
+    rows = [label.row(RowKind.CHANGED, rule, text) for rule, text in added + lost]
+    own = [row for row in rows if is_per_replica(row.rule, change.old) and is_per_replica(row.rule, change.new)]
+    with_rule = [row for row in own if row.rule]
+    return next(iter(with_rule or own), None)
+
+
+def _find_cause(change: Change, detail: FindingRow, question: Question) -> str:
+    """Return the rule that makes two sides differ; "" if none is found, or the rule of each row will do."""
+    old_side, new_side = question.sides
+    if detail.rule and old_side.kubernetes == new_side.kubernetes:  # this saves a slow search
+        return ""
+    return change.cause.finding if change.cause else ""

@@ -1,4 +1,8 @@
-"""Answers about the objects that an audit reads outside their namespace: the Pods that exist, and logged calls."""
+"""Evaluates the running Pods and the logged calls of an audit, each on its own.
+
+For a running Pod, it asks whether Kubernetes would admit the Pod that replaces it. Most Pods are replicas, which differ
+only in what no rule reads, such as an IP. They share a key, and only one Pod is evaluated for each key.
+"""
 
 import hashlib
 import json
@@ -40,8 +44,8 @@ if TYPE_CHECKING:
     from podlaw.audit.logged_calls import LoggedCalls
 
 _MAX_CACHED: Final = 100_000
-_COUNTED: Final = ("qosClass", "podRequests", AMOUNTS)
-"""The conclusions that the rows about one side need."""
+_COUNTED_CONCLUSIONS: Final = ("qosClass", "podRequests", AMOUNTS)
+"""All that an audit needs if it compares nothing."""
 
 
 class Result(Record, frozen=True, eq=False):
@@ -54,28 +58,30 @@ class Result(Record, frozen=True, eq=False):
 
 
 class Answers:
-    """Evaluates objects on all sides. Most Pods of a fleet are replicas, so each distinct one is evaluated once."""
+    """Evaluates objects on all sides of a question, and keeps the results for their replicas."""
 
     def __init__(self, question: Question) -> None:
         self.question = question
         self._keys: dict[bytes, bytes] = {}
         """The key of the result of each object, by the digest of that object."""
         self._results: dict[bytes, Result] = {}
-        self._workloads: set[str] = set()
+        self._seen_workloads: set[str] = set()
         self._find_namespace = cache(self._build_namespace)
 
     def about(self, objects: Sequence[Found]) -> list[Result]:
         """Return what the sides say about each object. Taking each step for many at once is faster."""
         if len(self._keys) >= _MAX_CACHED:
-            self._keys, self._results, self._workloads = {}, {}, set()
+            self._keys, self._results, self._seen_workloads = {}, {}, set()
         try:
-            keys = list(map(self._find_key, objects))
-            groups: dict[tuple[str, str, bool], dict[bytes, Found]] = defaultdict(dict)
+            keys = [self._find_key(found) for found in objects]
+            batches: dict[tuple[str, str, bool], dict[bytes, Found]] = defaultdict(dict)
             for key, found in zip(keys, objects, strict=True):
                 if key not in self._results:
-                    groups[found.cluster, found.namespace, found.is_logged].setdefault(key, found)
-            for group in groups.values():
-                self._results.update(zip(group, self._count(list(group.values())), strict=True))
+                    batches[found.cluster, found.namespace, found.is_logged].setdefault(key, found)
+            for batch in batches.values():
+                changes = self._ask_sides(list(batch.values()))
+                for (key, found), change in zip(batch.items(), changes, strict=True):
+                    self._results[key] = self._make_result(found, self._allow_for_resize(found, change))
         except (RecursionError, *OBJECT_ERRORS) as error:
             if len(objects) > 1:  # find out which of them has the error
                 return [result for found in objects for result in self.about([found])]
@@ -83,12 +89,12 @@ class Answers:
         return [self._results[key] for key in keys]
 
     def _find_key(self, found: Found) -> bytes:
-        """Return a key that the Pods of a workload share if they differ only in what is not read, such as an IP."""
+        """Return the key of an object's result. Finding what the rules read is slow, so that is only for replicas."""
         digest = _digest(found)
         if digest not in self._keys:
             # Many workloads have only one distinct Pod, unless a network plugin annotates each.
-            has_replicas = found.workload in self._workloads or at(found.value, ("metadata", "annotations"))
-            self._workloads.add(found.workload)
+            has_replicas = found.workload in self._seen_workloads or at(found.value, ("metadata", "annotations"))
+            self._seen_workloads.add(found.workload)
             may_share = has_replicas and found.kind == POD and not found.is_logged
             self._keys[digest] = self._digest_read_parts(found) if may_share else digest
         return self._keys[digest]
@@ -100,7 +106,7 @@ class Answers:
         others = self._find_namespace(pod.cluster, pod.namespace).state.inputs_for(pod.subject)
         inputs = dict.fromkeys((*others, "time")) | {"pod": pod.value, "owner": others.get("owner")}
         for side in self.question.sides:
-            policy, kubernetes = self.question.policy(side), self.question.version(side, pod.cluster)
+            policy, kubernetes = self.question.policy(side), self.question.options(side, pod.cluster).kubernetes
             try:
                 relevant = policy.relevant(Request(inputs, kubernetes))
             except RequestError:  # the answer about the Pod reports it
@@ -110,53 +116,53 @@ class Answers:
             parts += relevant.key, relevant.name, unread, find_injector_signs(alone, policy)
         return _digest(parts)
 
-    def _count(self, objects: Sequence[Found]) -> Iterator[Result]:
-        """Yield the result of each object. All are from one namespace, and all or none are logged."""
-        for stored, first_change in zip(objects, self._ask_sides(objects), strict=True):
-            found, change = self._undo_resize(stored, first_change)
-            if error := find_error(change, self.question):
-                yield Result(Counter(), error)
-                continue
+    def _make_result(self, found: Found, change: Change) -> Result:
+        if error := find_error(change, self.question):
+            return Result(Counter(), error)
+        rows = count_rows(Label(RUNNING, found.workload, found.namespace, found.cluster), change, self.question)
+        if found.is_logged:  # it has its own constraints, and takes nothing of its namespace
+            return Result(rows)
 
-            rows = count_rows(Label(RUNNING, found.workload, found.namespace, found.cluster), change, self.question)
-            if not found.is_logged and not change.new.reason:
-                rows[RowKind.IN_NAMESPACE, found.cluster, found.namespace, RUNNING] = 1
-            takes_quota = found.kind == POD and change.new.quotas and not found.is_logged
-            answers = self.question.answers_in(change) if takes_quota else []
-            usages = (read_quota_usage(answer.verdict or pb.Verdict()) for answer in answers)
-            yield Result(rows, quota_usage=tuple(map(json.dumps, usages)))
+        if not change.new.reason:
+            rows[RowKind.IN_NAMESPACE, found.cluster, found.namespace, RUNNING] = 1
+        if found.kind != POD or not change.new.quotas:
+            return Result(rows)
+        usages = (read_quota_usage(answer.verdict or pb.Verdict()) for answer in self.question.answers_in(change))
+        return Result(rows, quota_usage=tuple(map(json.dumps, usages)))
 
-    def _undo_resize(self, pod: Found, change: Change) -> tuple[Found, Change]:
-        """Keep the old defaults of a resized Pod that needs them: a new Pod does not have the resized request."""
-        now = self.question.answers_in(change)[0]
-        if not (pod.may_be_resized and now.refused and now.limit_ranges):
-            return pod, change
-        resized = pod._replace(value=keep_defaults(pod.value, self.question.policy(self.question.sides[0])))
-        (with_defaults,) = self._ask_sides([resized])
-        return (pod, change) if self.question.answers_in(with_defaults)[0].refused else (resized, with_defaults)
+    def _allow_for_resize(self, pod: Found, change: Change) -> Change:
+        """Let a resized Pod keep its old defaults if it needs them: its replacement lacks the resized request."""
+        today = self.question.answers_in(change)[0]
+        if not (pod.may_be_resized and today.refused and today.limit_ranges):
+            return change
+        value = keep_defaults(pod.value, self.question.policy(self.question.sides[0]))
+        (with_defaults,) = self._ask_sides([pod._replace(value=value)])
+        return change if self.question.answers_in(with_defaults)[0].refused else with_defaults
 
     def _ask_sides(self, objects: Sequence[Found]) -> list[Change]:
+        """Return the answers about each object. All are from one namespace, and all or none are logged."""
         cluster, name = objects[0].cluster, objects[0].namespace
         namespace, sides = self._find_namespace(cluster, name), self.question.sides
         if objects[0].is_logged:
             by_object = [self._logged_calls.ask_sides(found, namespace) for found in objects]
-            by_side = list(map(list, zip(*by_object, strict=True)))
+            by_side = [list(answers) for answers in zip(*by_object, strict=True)]
         else:
-            by_side = [self._ask_about_replacements(side, objects) for side in sides]
+            by_side = [self._ask_about_replacements(side, objects, namespace) for side in sides]
 
         marked = []
         for side, answers in zip(sides, by_side, strict=True):
-            doubted = [self._name_doubt(answer, cluster) for answer in answers]
+            doubted = [self._blame_unapplied(answer, cluster) for answer in answers]
             marked.append(mark_failures(doubted, namespace, self.question.policy(side).has_rejecting_house_rules))
-        return list(map(Change if self.question.is_comparison else Change.first, *marked, strict=True))
+        if self.question.is_comparison:
+            return [Change(old, new) for old, new in zip(*marked, strict=True)]
+        return [Change.first(answer) for answer in marked[0]]
 
-    def _ask_about_replacements(self, side: Side, objects: Sequence[Found]) -> list[Answer]:
+    def _ask_about_replacements(self, side: Side, objects: Sequence[Found], namespace: Documents) -> list[Answer]:
         """Return the answers about what replaces existing objects: it lacks what admission once added."""
         cluster, name = objects[0].cluster, objects[0].namespace
         policy, options = self.question.policy(side), self.question.options(side, cluster)
         if not self.question.is_comparison:
-            options.facets.extend(facet for facet in _COUNTED if facet in policy.conclusions)
-        namespace = self._find_namespace(cluster, name)
+            options.facets.extend(facet for facet in _COUNTED_CONCLUSIONS if facet in policy.conclusions)
         state = with_proposed_ranges(namespace.state, side, [name])
 
         subjects = []
@@ -171,7 +177,8 @@ class Answers:
             return single_answers(sent, options, self.question.client(side).ask)
 
         documents, constraints = namespace.with_state(state, subjects), namespace.with_state(state, [])
-        if ToolComparison(constraints).applied is constraints:  # only they can have empty amounts, as no stored Pod has
+        # Tools differ in how they send an amount without a value. A constraint can have one, but no stored Pod.
+        if ToolComparison(constraints).applied is constraints:
             answers = list(evaluate(documents))
         else:
             tools = ToolComparison(documents)
@@ -181,8 +188,8 @@ class Answers:
                 drop_ignored(answer.verdict, {UNKNOWN_FIELD})  # an existing Pod can come from a later Kubernetes
         return answers
 
-    def _name_doubt(self, answer: Answer, cluster: str) -> Answer:
-        """Name the doubt about an object that a misspelt constraint may reach, as a trial does for a manifest."""
+    def _blame_unapplied(self, answer: Answer, cluster: str) -> Answer:
+        """If an object is not checked, and a misspelt constraint may reach it, give that as the reason."""
         for missing in self.question.unapplied.get(cluster, ()):
             may_reach = missing.namespace == EVERYWHERE or may_be_same(missing.namespace, answer.subject.namespace)
             if may_reach and answer.why_not_checked:
@@ -197,7 +204,7 @@ class Answers:
 
     def _build_namespace(self, cluster: str, name: str) -> Documents:
         namespace = Documents()
-        self.question.complete(namespace, cluster, [name])
+        self.question.add_cluster_state(namespace, cluster, [name])
         for constraints in (*namespace.state.limit_ranges.values(), *namespace.state.quotas.values()):
             constraints[:] = [replace(item, place=item.title) for item in constraints]  # an error names the place
         namespace.ignored = {**namespace.ignored, UNKNOWN_OVERHEAD: ""}  # only naming the facet causes this warning

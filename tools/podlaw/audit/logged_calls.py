@@ -9,7 +9,7 @@ from functools import cache, partial
 from typing import Any, NamedTuple
 
 from podlaw.audit.objects import Found
-from podlaw.audit.question import Question, apply_proposal
+from podlaw.audit.question import Question
 from podlaw.cases.answering.request_messages import request_message
 from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.masked_reads import MaskedReads, describe_masked, may_lack_values
@@ -60,7 +60,7 @@ class LoggedCalls:
             policy, options = self._question.policy(side), self._question.options(side, found.cluster)
             reads = self._compare_logs_with(policy, minor_of(policy.outline, options.kubernetes))
             blind = reads.find_blind_rules(found, inputs)
-            sent = inputs | {"limitRanges": [item.value for item in apply_proposal(ranges, side, found.namespace)]}
+            sent = inputs | {"limitRanges": [item.value for item in side.apply_proposal(ranges, found.namespace)]}
             if found.has_old_defaults:
                 sent["pod"] = without_defaults(sent["pod"], policy, options.kubernetes)
             request = request_message(Request(sent))

@@ -1,6 +1,8 @@
 """What an audit asks: one answer about each object, or two that are compared.
 
-A *side* is one setup of rules, Kubernetes version and LimitRanges; an audit has one, or compares two.
+A *side* is one setup of rules, Kubernetes version and proposed LimitRanges. ``--from 1.34 --to 1.35`` gives two sides,
+and so does ``--limit-ranges new.yaml``. Each unit of a repository counts as a cluster, and plain files as the one
+named "".
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -30,19 +32,19 @@ NamespaceKey = tuple[str, str]
 
 @dataclass(frozen=True, slots=True)
 class Side:
-    """One way to answer: with these rules and this Kubernetes version, "" for the default.
-
-    ``limit_ranges`` are added to those of a namespace, or replace those with the same name.
-    """
+    """One way to answer: with these rules and this Kubernetes version, "" for the default."""
 
     rules: Path
     kubernetes: str = ""
     limit_ranges: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
+    """The manifests of the proposed LimitRanges, by namespace and name."""
 
-    def ranges_in(self, namespace: str) -> dict[str, Any]:
-        """Return the LimitRanges that this side adds to a namespace, by name."""
-        ranges = {**self.limit_ranges.get(EVERYWHERE, {}), **self.limit_ranges.get(namespace, {})}
-        return {name: changed(value, ("metadata", "namespace"), None) for name, value in ranges.items()}
+    def apply_proposal(self, constraints: Iterable[Subject], namespace: str) -> list[Subject]:
+        """Return the constraints of a namespace with the proposed LimitRanges, which replace their namesakes."""
+        by_name = {**self.limit_ranges.get(EVERYWHERE, {}), **self.limit_ranges.get(namespace, {})}
+        manifests = [changed(value, ("metadata", "namespace"), None) for value in by_name.values()]
+        proposed = [Subject(LIMIT_RANGE, manifest, "", namespace) for manifest in manifests]
+        return list_lacking(proposed, constraints) + proposed
 
 
 @dataclass
@@ -53,7 +55,7 @@ class Question:
     time: str
     """The time of all requests."""
     states: dict[str, ClusterState]
-    """What the objects of each cluster share: constraints, Namespaces, classes and the user. Other names have none."""
+    """What the objects of each cluster share: constraints, Namespaces, classes and the user."""
     versions: Mapping[str, str] = field(default_factory=dict)
     """The Kubernetes version of each cluster, for a side that names none."""
     ignored: tuple[str, ...] = ()
@@ -65,7 +67,7 @@ class Question:
     unapplied: Mapping[str, Sequence[MissingConstraints]] = field(default_factory=dict)
     """The constraints of each cluster that cannot be applied as they are written. They fail what they may reach."""
     replaced: Mapping[NamespaceKey, list[tuple[str, ...]]] = field(default_factory=dict)
-    """The other fields of each ``REPLACED`` row of a namespace, once all Pods are counted."""
+    """For each running Pod under a quota: its workload, its name, and what its replacement takes on each side."""
 
     def __post_init__(self) -> None:
         """Load the rules; raise :class:`PolicyError` if they have errors."""
@@ -87,28 +89,25 @@ class Question:
         """Return what evaluates for a side, in this process."""
         return LocalClient(self.policy(side), errors=OBJECT_ERRORS)
 
-    def version(self, side: Side, cluster: str) -> str:
-        """Return the Kubernetes version of a side in a cluster; "" for the default."""
-        return side.kubernetes or self.versions.get(cluster, "")
-
     def answers_in(self, change: Change) -> list[Answer]:
         """Return the answer of each side."""
         return [change.old, change.new] if self.is_comparison else [change.new]
 
     def options(self, side: Side, cluster: str) -> pb.EvaluateRequest:
         """Return the base of all requests. An object that is created again passes the mutating webhooks again."""
-        return pb.EvaluateRequest(kubernetes=self.version(side, cluster), time=self.time, repeats_mutation=True)
+        kubernetes = side.kubernetes or self.versions.get(cluster, "")
+        return pb.EvaluateRequest(kubernetes=kubernetes, time=self.time, repeats_mutation=True)
 
-    def complete(self, documents: Documents, cluster: str, namespaces: Iterable[str]) -> None:
+    def add_cluster_state(self, documents: Documents, cluster: str, namespaces: Iterable[str]) -> None:
         """Add to the documents what their cluster has for some namespaces: constraints, classes and the user."""
-        known, state = self.states[cluster], documents.state
+        stored, state = self.states[cluster], documents.state
         documents.ignored = dict.fromkeys(self.ignored, "")
-        state.join(known)
+        state.join(stored)
 
         for namespace in namespaces:
-            for constraint in list_lacking(state.all_constraints_in(namespace), known.all_constraints_in(namespace)):
+            for constraint in list_lacking(state.all_constraints_in(namespace), stored.all_constraints_in(namespace)):
                 state.add_values(constraint.kind, [constraint.value], namespace)
-            if reason := known.missing_constraints_in(namespace):
+            if reason := stored.missing_constraints_in(namespace):
                 state.mark_missing(LIMIT_RANGE, reason, namespace)
 
 
@@ -116,14 +115,8 @@ def with_proposed_ranges(state: ClusterState, side: Side, namespaces: Iterable[s
     """Return a state with the LimitRanges that a side proposes for some namespaces."""
     limit_ranges = dict(state.limit_ranges)
     for namespace in namespaces:
-        limit_ranges[namespace] = apply_proposal(limit_ranges.get(namespace, ()), side, namespace)
+        limit_ranges[namespace] = side.apply_proposal(limit_ranges.get(namespace, ()), namespace)
     return replace(state, limit_ranges=limit_ranges)
-
-
-def apply_proposal(constraints: Iterable[Subject], side: Side, namespace: str) -> list[Subject]:
-    """Return some constraints after the LimitRanges that a side proposes for a namespace were applied over them."""
-    proposed = [Subject(LIMIT_RANGE, value, "", namespace) for value in side.ranges_in(namespace).values()]
-    return list_lacking(proposed, constraints) + proposed
 
 
 def list_lacking(present: Iterable[Subject], others: Iterable[Subject]) -> list[Subject]:

@@ -30,10 +30,11 @@ from podlaw.repositories.inputs.settings import Settings
 from podlaw.workloads.gaps import mark_gaps
 from podlaw.workloads.unit_versions import nodes_of_units
 
-_NO_CLUSTER: Final = ""
+_PLAIN_FILES: Final = ""
+"""The name of the cluster that all plain files count as."""
 
 
-def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
+def collect_inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     """Collect the files, repositories and clusters that the options name; ``folder`` takes the new files.
 
     :raises ClusterError: if a cluster cannot be used, or something in it cannot be read.
@@ -41,11 +42,11 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     """
     repository = read_repository(options)
     rendered = repository.by_side[0] if repository.by_side else Documents()
-    aside = Reader("")
-    plain_files = find_plain_files(options.filename or (), repository.paths, folder, aside)
-    collected = Inputs(repository, left_out=aside.documents)
+    left_out = Reader("")  # it gets the files that cannot be audited, such as templates
+    plain_files = find_plain_files(options.filename or (), repository.paths, folder, left_out)
+    collected = Inputs(repository, left_out=left_out.documents)
 
-    collected.files.extend((file, _NO_CLUSTER) for file in plain_files)
+    collected.files.extend((file, _PLAIN_FILES) for file in plain_files)
     for file, name in export_units(rendered, folder):
         collected.files.append((file, name))
         collected.unit_files.add(file)
@@ -61,17 +62,17 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
 
         download_cluster(options, context, folder / str(number), collected)
     for file in expand_names(options.nodes or (), folder):
-        collected.summaries[_NO_CLUSTER, _read_node_name(Path(file))] = Path(file)
+        collected.summaries[_PLAIN_FILES, _read_node_name(Path(file))] = Path(file)
     return collected
 
 
 def left_out_rows(left_out: Documents, parts: Sequence[Part], question: Question, settings: Settings) -> Tally:
-    """Return the rows about the files that were set aside. Which gaps fail depends on the constraints of the others."""
+    """Return the rows about the files that were left out. A template fails if ``parts`` have constraints for it."""
     templates = [notice for notice in left_out.unchecked if notice.name == GAP]
     may_be_moved = bool(templates) and any(map(_has_deployer, parts))
 
     def place(unread: Iterable[Unread], _file: Path) -> list[Unread]:
-        """An audit of plain files follows no deployer, so any may move the objects of a template."""
+        """An audit of plain files does not follow Argo CD or Flux, which may deploy a template to any namespace."""
         return [item._replace(namespace=EVERYWHERE) if may_be_moved else item for item in unread]
 
     for notice in templates:
@@ -84,10 +85,10 @@ def left_out_rows(left_out: Documents, parts: Sequence[Part], question: Question
         namespace for state in question.states.values() for namespace in (*state.limit_ranges, *state.quotas)
     }
     left_out.unchecked = mark_gaps(left_out, question.last_policy.has_rejecting_house_rules)
-    return input_rows(left_out, _NO_CLUSTER)
+    return input_rows(left_out, _PLAIN_FILES)
 
 
-def add_workloads(parts: Sequence[Part], question: Question) -> None:
+def add_owners(parts: Sequence[Part], question: Question) -> None:
     """Add the metadata of all workloads to the states, since house rules can read the ``owner`` of a running Pod."""
     if not any(question.policy(side).outline.has_house_rules for side in question.sides):
         return
