@@ -56,7 +56,7 @@ def test_needing_another_object_fails_the_check_and_is_a_warning_elsewhere(podla
 
     events = {}
     monkeypatch.setattr(reloader, "log_event", lambda name, level, **fields: events.update({(name, level): fields}))
-    reloader.log_losses([contents_of(folder, Version(rule_files(folder), Policy.load(folder)))], [])
+    reloader.log_rule_warnings([contents_of(folder, Version(rule_files(folder), Policy.load(folder)))], [])
     assert message in events["rules switched off", logging.WARNING]["message"]
 
 

@@ -22,7 +22,7 @@ _LOAD_AGAIN_SECONDS: Final = 2.0
 
 
 class Reloader:
-    """Starts a loader for each edition of the rules, and gives it to the dispatcher."""
+    """Loads each edition of the rules in a new process, the *loader*, from which the dispatcher forks its workers."""
 
     def __init__(
         self,
@@ -31,13 +31,13 @@ class Reloader:
         dispatcher: Dispatcher,
         observers: Sequence[Callable[[bytes], None]],
     ) -> None:
-        """``request`` has the settings of each load. ``observers`` get the pickled files before these answer."""
+        """``request`` has the settings of each load. ``observers`` get the pickled rule files before each switch."""
         self._command = command
         self._request = request
         self._dispatcher = dispatcher
         self._observers = observers
         self.watcher = RuleWatcher()
-        self.cluster_version: Callable[[], str] = str
+        self.cluster_version: Callable[[], str] = lambda: ""
         """Returns the version of the cluster that all calls are about; "" if they can be about any version."""
         self.is_prepared = False
         """Whether everything has been compiled once; a reload does not take that back."""
@@ -96,7 +96,7 @@ class Reloader:
         previous = self._dispatcher.rules
         if previous is not None:
             rules.in_use = previous.in_use  # shared, because the old workers go on adding to it
-        log_losses(rules.loaded.contents, previous.loaded.contents if previous else ())
+        log_rule_warnings(rules.loaded.contents, previous.loaded.contents if previous else ())
         for observer in self._observers:
             observer(rules.loaded.files)
         rules.listen(replace_workers, on_end=self.watcher.request_reload)
@@ -118,7 +118,7 @@ class Reloader:
         log_event("rules not loaded", logging.ERROR, message=str(error))
 
 
-def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
+def log_rule_warnings(now: Sequence[Contents], before: Sequence[Contents]) -> None:
     """Warn about unparsed files, simulations, and rules that are off or gone.
 
     ``now`` has the folders just loaded; ``before`` has those of the previous load.

@@ -36,21 +36,21 @@ class PathSigner:
 
     def make_secret(self) -> str:
         """Return a new secret, signed with a key that the other replicas have too."""
-        key, *_ = self._list_keys(previous_seconds=_KEY_SPREAD_SECONDS)
-        return _sign(key, int(time.time()) + _RENEWAL_SECONDS)
+        oldest_key = self._list_keys(overlap_seconds=_KEY_SPREAD_SECONDS)[0]
+        return _sign(oldest_key, int(time.time()) + _RENEWAL_SECONDS)
 
     def is_valid(self, secret: str) -> bool:
         """Whether a replica has made these 32 hexadecimal digits, and they have not expired."""
         due = int(secret[:_TIME_DIGITS], 16)
-        keys = self._list_keys(previous_seconds=_KEY_SPREAD_SECONDS + _RENEWAL_SECONDS)
+        keys = self._list_keys(overlap_seconds=_KEY_SPREAD_SECONDS + _RENEWAL_SECONDS)
         is_signed = any(hmac.compare_digest(secret, _sign(key, due)) for key in keys)
         return is_signed and time.time() < due + _EXPIRY_SECONDS
 
-    def _list_keys(self, previous_seconds: int) -> list[bytes]:
-        """Return the current key, after the previous one if that was replaced less than so many seconds ago."""
+    def _list_keys(self, overlap_seconds: int) -> list[bytes]:
+        """Return the keys, the oldest first. After a change of the key, the previous one stays for the overlap."""
         if (key := self._read_key()) != self._key:
             self._previous_key, self._key, self._changed_at = self._key, key, time.monotonic()
-        is_recent = time.monotonic() - self._changed_at < previous_seconds
+        is_recent = time.monotonic() - self._changed_at < overlap_seconds
         return [self._previous_key, key] if is_recent else [key]
 
 
