@@ -2,9 +2,10 @@
 
 namespaces     both objects name a namespace, and the names differ
 settings       podlaw.yaml lists all that goes with the unit, or lists both units
-variants       both units define the same object, so that no cluster has both
+variants       both units define the same object, as ``web/test`` and ``web/prd`` do, so that no cluster has both
 pairing        a variant of the unit has got it by name: ``limits/prd`` goes with ``web/prd``, not ``web/test``
 environments   whole names in their paths give different environments, as in ``web/dev`` and ``limits/prod``
+replacement    the user has passed another constraint of the same kind and name, which wins
 clusters       they go to Flux clusters that each have a bootstrap Kustomization, or to different destinations
 """
 
@@ -22,7 +23,7 @@ from podlaw.manifests.units.subjects import ObjectKey, Subject
 
 
 class Reach:
-    """The constraints and the workloads of the input, each by the namespace of its position."""
+    """Says which constraints could reach which workloads. It keeps both by the namespace of their position."""
 
     def __init__(self, constraints: Iterable[Constraint], workloads: Iterable[Workloads], layout: Layout) -> None:
         self.layout = layout
@@ -73,13 +74,13 @@ class Reach:
 
     def _share_object(self, first: Position, second: Position) -> bool:
         """Whether two units would define the same object, if an object without a namespace joined the other."""
-        fewer, more = sorted((self._definitions(first.unit), self._definitions(second.unit)), key=len)
+        smaller_unit, larger_unit = sorted((self._definitions(first.unit), self._definitions(second.unit)), key=len)
         namespaces = {first.namespace, second.namespace}
-        joined = {*namespaces, "default"} if EVERYWHERE in namespaces else set()
-        for (kind, namespace, name), subject in fewer.items():
-            possible_namespaces = joined if namespace in joined else {namespace}
+        interchangeable = {*namespaces, "default"} if EVERYWHERE in namespaces else set()
+        for (kind, namespace, name), subject in smaller_unit.items():
+            possible_namespaces = interchangeable if namespace in interchangeable else {namespace}
             for other_namespace in possible_namespaces:
-                other = more.get((kind, other_namespace, name))
+                other = larger_unit.get((kind, other_namespace, name))
                 if other is not None and not _is_same_plain_object(subject, other):
                     return True
         return False
@@ -90,33 +91,35 @@ class Reach:
         is_known = namespace != EVERYWHERE and not VARIABLE.search(namespace)
         namespaces = [namespace, EVERYWHERE, *self._variable_namespaces] if is_known else self.constraints
         nearby = (constraint for name in namespaces for constraint in self.constraints.get(name, ()))
-        reaching = (item for item in nearby if self.could_reach(item.position, item.subject.file, workloads))
-        return [
-            item
-            for item in reaching
-            if workloads.has_got(item) or not (self._is_replaced(item, workloads) or self._is_paired(item, workloads))
-        ]
+        return [constraint for constraint in nearby if self._is_candidate(constraint, workloads)]
+
+    def _is_candidate(self, constraint: Constraint, workloads: Workloads) -> bool:
+        if not self.could_reach(constraint.position, constraint.subject.file, workloads):
+            return False
+        if workloads.has_got(constraint):
+            return True
+        return not self._is_replaced(constraint, workloads) and not self._is_paired(constraint, workloads)
 
     def _is_replaced(self, constraint: Constraint, workloads: Workloads) -> bool:
-        """Whether the user has let another constraint of its name win. The order within a folder says nothing."""
+        """Whether the user has let an applied constraint of its name win. The order within a folder says nothing."""
         subject = constraint.subject
         if constraint.position.namespace not in (workloads.namespace, EVERYWHERE):
             return False  # they would meet in another namespace than that of the applied ones
-        for other in workloads.applied:
-            if (other.kind, other.name) != (subject.kind, subject.name):
+        for applied in workloads.applied:
+            if (applied.kind, applied.name) != (subject.kind, subject.name):
                 continue
-            if subject.file in self.layout.picked_files or other.file in self.layout.picked_files:
+            if subject.file in self.layout.picked_files or applied.file in self.layout.picked_files:
                 return True
-            was_found = other.source is not None and other.source.is_discovered
-            if other.namespace == subject.namespace and (other.file == subject.file or not was_found):
-                return any(item.place == other.place for item in constraint.position.unit.subjects)
+            is_from_folder = applied.source is not None and applied.source.is_discovered
+            if applied.namespace == subject.namespace and (applied.file == subject.file or not is_from_folder):
+                return any(other.place == applied.place for other in constraint.position.unit.subjects)
         return False
 
     def _is_paired(self, constraint: Constraint, workloads: Workloads) -> bool:
-        """Whether a variant of some workloads has got a constraint, and has a name in its path that they lack."""
-        names = set(split_path(constraint.path)) - words_in(workloads.position.unit.name)
+        """Whether a variant has got a constraint, and both paths have a name like ``prd`` that the workloads lack."""
+        foreign_names = set(split_path(constraint.path)) - words_in(workloads.position.unit.name)
         return any(
-            variant.has_got(constraint) and not names.isdisjoint(split_path(variant.position.unit.name))
+            variant.has_got(constraint) and not foreign_names.isdisjoint(split_path(variant.position.unit.name))
             for variant in self._variants(workloads)
         )
 
@@ -147,5 +150,5 @@ def _differ_in_one_name(path: str, other: str) -> bool:
 
 
 def _is_same_plain_object(first: Subject, second: Subject) -> bool:
-    """Whether two units only have copies of one plain file, which podlaw has made for the clusters that it guessed."""
+    """Whether both are one object of a plain file, which podlaw has copied to each cluster that it guessed."""
     return first.place == second.place and first.source is not None and first.source.origin is None
