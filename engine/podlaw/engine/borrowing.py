@@ -1,13 +1,14 @@
-"""The one door for a complete policy, such as a full copy of an earlier release: it *borrows* what it lacks.
+"""Decides what a policy *borrows* from the shipped rules, if it does not extend them. ``Policy`` sends requests there.
 
-    a copy has                    who answers
-    the rules of admission        the copy alone, so its decisions, digest and lock stay as they are
-    a question                    the copy, unless it overlooks an input that changes the shipped answer
-    no such question or folder    the shipped rules
-    no such conclusion or topic   the table ``copy_defaults.json``
+A user's full copy of the rules of an earlier release lacks the questions, inputs and subpolicies that came later:
+
+    podlaw needs                               who answers
+    a decision on admission                    the copy alone, so its decisions, digest and lock stay as they are
+    a question that the copy has               the copy, corrected if an input that it lacks changes the shipped answer
+    a question or subpolicy that it lacks      the shipped rules
+    a conclusion or topic that it lacks        the table ``copy_defaults.json``
 
 A policy that was written from scratch is not meant to answer as Kubernetes does. It gets only what that table lists.
-This module decides what is borrowed, and ``Policy`` sends the requests there.
 """
 
 import hashlib
@@ -23,11 +24,11 @@ from podlaw.engine.verdict import Request, Verdict
 
 _NODE: Final = "node"
 _FIRST_NODE_RULES: Final = ("c063653d1394", "586e88d2b7f9")
-"""The digests of ``node/`` in 0.1.0. It cannot report on a node, so it gives way unless it was edited."""
+"""The digests of ``node/`` in 0.1.0. It cannot report on a node, so the shipped one replaces an unedited one."""
 
 
 class Borrowing:
-    """What one complete policy takes from the shipped one: ``parts`` and ``inputs`` by name, and questions."""
+    """What one policy borrows: the subpolicies named in ``parts``, the ``inputs`` that it lacks, and questions."""
 
     def __init__(self, own: Outline, rules: Rules, shipped: Outline) -> None:
         self._own = own
@@ -41,11 +42,11 @@ class Borrowing:
         if _NODE in own.parts and not own.parts[_NODE].policy.handover and _digest_node(rules) in _FIRST_NODE_RULES:
             self.parts.add(_NODE)
 
-    def borrows(self, question: Question, answering: Outline | None) -> bool:
-        """Whether the shipped rules answer one of their questions; ``answering`` would otherwise do so."""
-        if answering is not None:
-            needed = defaults("conclusions").get(question.name, ())
-            return any(name not in answering.fact_schema.conclusions for name in needed)
+    def borrows(self, question: Question, own_answerer: Outline | None) -> bool:
+        """Whether the shipped rules answer a question. ``own_answerer`` is the own policy or subpolicy that has it."""
+        if own_answerer is not None:
+            needed_conclusions = defaults("conclusions").get(question.name, ())
+            return any(name not in own_answerer.fact_schema.conclusions for name in needed_conclusions)
         if not self._is_copy:
             return defaults("from scratch").get(question.name) == "shipped"
         if question not in self._shipped.parts[_NODE].policy.questions:
@@ -55,26 +56,26 @@ class Borrowing:
         return node.policy.handover is not None and node.fact_schema.inputs.keys() >= set(question.needs)
 
     def complete(self, own: Verdict, request: Request, ask_shipped: Callable[[Request], Verdict]) -> Verdict:
-        """Return the copy's answer to a question, with what the borrowed inputs change in the shipped answer."""
+        """Add to the copy's answer the difference between the shipped answers with and without the inputs it lacks."""
         inputs = {name: value for name, value in request.inputs.items() if name in self._shipped.fact_schema.inputs}
-        seen = {name: value for name, value in inputs.items() if name not in self.inputs}
-        whole = ask_shipped(replace(request, inputs=inputs))
-        blind = ask_shipped(replace(request, inputs=seen))
-        if whole.conclusions == blind.conclusions:
+        inputs_of_copy = {name: value for name, value in inputs.items() if name not in self.inputs}
+        with_all = ask_shipped(replace(request, inputs=inputs))
+        with_fewer = ask_shipped(replace(request, inputs=inputs_of_copy))
+        if with_all.conclusions == with_fewer.conclusions:
             return own
 
-        # The inputs can add a reason to a no that an edit has made a yes, so a no counts even if it is not new.
+        # False counts even if both have it: an edit may have made it True, but the further inputs can add a reason.
         changes = {
             name: value
-            for name, value in whole.conclusions.items()
-            if value != blind.conclusions.get(name) or value is False
+            for name, value in with_all.conclusions.items()
+            if value != with_fewer.conclusions.get(name) or value is False
         }
-        added = (finding for finding in whole.findings if finding not in blind.findings)
-        return replace(own, conclusions={**own.conclusions, **changes}, findings=(*own.findings, *added))
+        new_findings = (finding for finding in with_all.findings if finding not in with_fewer.findings)
+        return replace(own, conclusions={**own.conclusions, **changes}, findings=(*own.findings, *new_findings))
 
 
 def empty_question(question: Question) -> Question | None:
-    """Return a question that runs no rule, if the table gives one to a policy that neither has nor borrows it."""
+    """Return a stand-in that runs no rule, if ``copy_defaults.json`` gives one to a policy without the question."""
     if defaults("from scratch").get(question.name) != "empty":
         return None
     return replace(question, stages=(), needs=(), answers=(), is_internal=True)

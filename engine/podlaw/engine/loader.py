@@ -32,7 +32,7 @@ from functools import partial
 
 from podlaw.engine.errors import Place, PolicyError, Problem
 from podlaw.engine.loading import cross_checks
-from podlaw.engine.loading.chain import merge_chain, path_in_chain
+from podlaw.engine.loading.chain import merge_chain
 from podlaw.engine.loading.declarations import FACTS, list_rule_sets
 from podlaw.engine.loading.extension import Merged
 from podlaw.engine.loading.first_edition import is_first_edition, with_default_operations
@@ -125,7 +125,7 @@ def _parse_chain(files: RuleFiles, parse: Parse) -> _ParsedChain:
                 test_problems += file.problems
                 del folder[path]
                 continue
-            digests[path_in_chain(path, depth)] = file.digest
+            digests["/" * depth + path] = file.digest  # the prefix tells equal paths of different folders apart
             if file.kinds:
                 kinds.append(file.kinds)
                 fatal += file.problems

@@ -40,11 +40,6 @@ def merge_chain(folders: list[Files], dropping: Dropping, *, simulates: bool) ->
     return main, subpolicies
 
 
-def path_in_chain(path: str, depth: int) -> str:
-    """Return the name of a file in the digest of a chain. A prefix tells equal paths of different folders apart."""
-    return "/" * depth + path
-
-
 def _find_subpolicies(paths: Collection[str]) -> list[str]:
     subfolders = {path.partition("/")[0] for path in paths if "/" in path}
     return [name for name in sorted(subfolders) if f"{name}/{MANIFEST}" in paths and f"{name}/{FACTS}" in paths]
@@ -86,9 +81,9 @@ class _Stages(NamedTuple):
 
     nodes: list[Node]
     names: set[str]
-    """These include the subpolicy's own stages."""
+    """The names of these nodes, and of the stages that the subpolicy has already."""
     runs_in_subpolicy: dict[str, bool]
-    """For each rule set that any stage of the folder lists."""
+    """For each rule set that a stage of the folder lists: whether that stage belongs to the subpolicy."""
 
 
 def _select_stages(manifest: Mapping, subpolicy_stages: set[str]) -> _Stages:
@@ -111,24 +106,24 @@ def _select_stages(manifest: Mapping, subpolicy_stages: set[str]) -> _Stages:
 
 
 class _Selector:
-    """Selects the settings and files of a folder that belong to one subpolicy."""
+    """Selects the settings and files of a folder that belong to one subpolicy, by the names that only it has."""
 
     def __init__(self, main: Files, subfolder: str, subpolicy: Files, stages: _Stages) -> None:
         self._prefix = f"{subfolder}/"
         self._stages = stages
         self._originals = {rule_set.name: rule_set for rule_set in list_rule_sets(subpolicy.values())}
-        self._rule_sets = self._originals.keys() - {rule_set.name for rule_set in list_rule_sets(main.values())}
-        self._tables = _table_names(subpolicy) - _table_names(main)
+        self._exclusive_rule_sets = self._originals.keys() - {one.name for one in list_rule_sets(main.values())}
+        self._exclusive_tables = _table_names(subpolicy) - _table_names(main)
 
     def select_settings(self, manifest: Mapping) -> list[Node]:
         """Return the keys under ``switch off`` and ``tables`` that name a rule or table of the subpolicy."""
         selected: list[Node] = []
         for key, _ in manifest.mapping_at("switch off").entries:
             rule_set = key.value.partition("/")[0]
-            if rule_set in self._rule_sets:
+            if rule_set in self._exclusive_rule_sets:
                 selected.append(key)
         for key, _ in manifest.mapping_at("tables").entries:
-            if key.value in self._tables:
+            if key.value in self._exclusive_tables:
                 selected.append(key)
         return selected
 
@@ -154,7 +149,7 @@ class _Selector:
             return file.stage.value in self._stages.names
         if rule_set.name in self._stages.runs_in_subpolicy:
             return self._stages.runs_in_subpolicy[rule_set.name]
-        if rule_set.name not in self._rule_sets:
+        if rule_set.name not in self._exclusive_rule_sets:
             return False
         return bool(rule_set.rules) or _copies_definitions(rule_set, self._originals[rule_set.name])
 

@@ -8,21 +8,17 @@ class Relevant(NamedTuple):
     """What the answer to a request depends on."""
 
     inputs: Mapping[str, Any]
-    """The inputs without the parts that do not matter; what is left keeps its order."""
+    """The inputs without the parts that do not matter, such as a label that no rule reads. The rest keeps its order."""
     key: Any
     """JSON values and tuples that are equal only for inputs with the same answer."""
     name: str = ""
-    """The real name of the object, if ``inputs`` has a stand-in for it."""
+    """The name of the object, if ``inputs`` has a stand-in for it, so that ``web-1`` and ``web-2`` share a key."""
     stand_in: str = ""
     """A text as long as the name. The answers for both differ only where explanations show them."""
     can_rename: Callable[..., bool] = lambda *_: False
     """Takes all the paths at which another text occurs, such as the name of a volume and of its mounts. Returns whether
     that text can get a stand-in too; by default, none can.
     """
-
-    def restored(self, name: str, given: Any, changed: Any) -> Any:
-        """Return an input as it was given, with the changes that rules have made to its reduced form."""
-        return apply_changes(given, self.inputs[name], changed)
 
 
 def apply_changes(whole: Any, reduced: Any, changed: Any) -> Any:
@@ -32,7 +28,7 @@ def apply_changes(whole: Any, reduced: Any, changed: Any) -> Any:
     if type(reduced) is list:
         return list(map(apply_changes, whole, reduced, changed, strict=False))
     if type(reduced) is not dict:
-        return whole  # the projection has a stand-in here
+        return whole  # the reduced form has a stand-in here
     # Rules have removed a member if they saw it, and it is gone.
     result = {name: value for name, value in whole.items() if name in changed or name not in reduced}
     for name, value in changed.items():

@@ -16,7 +16,7 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.engine import Policy, Request
 from podlaw.engine.runtime.json_compare import encode_key
-from podlaw.engine.runtime.relevant import Relevant
+from podlaw.engine.runtime.relevant import Relevant, apply_changes
 from podlaw.evaluation.caching.lone_pod import reduce_lone_pod
 from podlaw.manifests.decoding.plain_json import decode, encode
 from podlaw.manifests.json_path import Steps, at, changed
@@ -71,7 +71,7 @@ class ReducedRequest(NamedTuple):
         if relevant.inputs is not request.inputs and response.verdict.HasField("pod"):
             pod = response.verdict.pod
             reduced_pod = decode(pod.manifest or pod.text.encode())
-            whole_pod = relevant.restored("pod", request.inputs["pod"], reduced_pod)
+            whole_pod = apply_changes(request.inputs["pod"], relevant.inputs["pod"], reduced_pod)
             pod.CopyFrom(encode_like(pod, whole_pod))
         return response
 
