@@ -1,4 +1,4 @@
-"""The checks that look for doubts, by the moment at which they run. To add a doubt, add its check to a list.
+"""The checks that look for doubts, by their moment among the :mod:`.steps`. To add a doubt, add its check to a list.
 
 A check gets the call and the response so far, and yields a :class:`~.doubts.withdrawal.Doubt` for each problem.
 """
@@ -23,7 +23,7 @@ ABOUT_ADMISSION: Final = (
     possible_rejections.check_admission,
     unread_input.check_object,
 )
-"""At the end of step 2. The digest covers the findings of these checks, and of no others."""
+"""At the end of ``admit``. The digest of the verdict covers the findings of these checks, and of no others."""
 
 ABOUT_RESULT: Final = (
     older_kubelet.check_assumed_version,
@@ -32,20 +32,19 @@ ABOUT_RESULT: Final = (
     eviction_order.check_thresholds,
     older_kubelet.check_named_version,
 )
-"""After step 4. Like those above, they are cached, so they must read only what is in the key of the cache."""
+"""After all rules have run. Like those above, they are cached, so they must read only what is in the cache key."""
 
 ABOUT_REQUEST: Final = (
     suspect_constraints.check_constraints,
     lost_reads.check_typed_objects,
-    unread_input.check_object_on_node,
     unknown_fields.check_pod,
     possible_parents.check_owner,
     as_new.check_update,
 )
-"""In step 5, for a response with a verdict. They run for each call, and see the whole request."""
+"""In ``build_response``, if there is a verdict. They run for each call, and see the whole request."""
 
 ABOUT_ANSWER: Final = (unknown_requests.check_overhead, older_kubelet.check_named_version)
-"""For a single question, instead of the lists above. They are cached."""
+"""For a call that names a ``question``, instead of the lists above. They are cached."""
 
 ABOUT_CLUSTER: Final = (
     suspect_constraints.check_skipped,

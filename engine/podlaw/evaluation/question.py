@@ -27,11 +27,11 @@ def answer_question(call: Call) -> pb.EvaluateResponse:
 def _run_rules(call: Call) -> pb.EvaluateResponse:
     policy, message = call.policy, call.message
     # The control plane admits the Pod, even if the question is for the kubelet.
-    admission = replace(call.request, kubernetes=call.versions.control_plane.minor)
+    admission_request = replace(call.request, kubernetes=call.versions.control_plane.minor)
     if message.node.stored:
         request, placed = call.request, PlacedPod(call.request.inputs)
     else:
-        request, placed = for_question(policy, admission, call.is_cancelled)
+        request, placed = for_question(policy, admission_request, call.is_cancelled)
     request = with_aliases(policy, replace(request, kubernetes=call.request.kubernetes))
     verdict = placed.evaluate(policy, request, call.is_cancelled)
 
@@ -44,6 +44,6 @@ def _run_rules(call: Call) -> pb.EvaluateResponse:
         add_advice(call, request, verdict, response)
 
     if placed.admission is not None:
-        call.admission = Admission(admission, placed.admission)
+        call.admission = Admission(admission_request, placed.admission)
     apply_doubts(checks.ABOUT_ANSWER, call, response)
     return response

@@ -1,7 +1,7 @@
-"""What the steps of a call pass on to each other, and to the checks."""
+"""What the :mod:`.steps` of a call pass on to each other, and to the checks."""
 
 from collections.abc import Callable, Sequence
-from typing import Any, Final, NamedTuple
+from typing import Any, NamedTuple
 
 import msgspec
 
@@ -14,8 +14,6 @@ from podlaw.messages.requests.constraints import Skipped
 from podlaw.messages.requests.node_objects import NodeObjects
 from podlaw.messages.requests.snake_case import UnreadField
 from podlaw.v1 import policy_pb2 as pb
-
-_EMPTY: Final = Request({})
 
 type RunRules = Callable[[Call], pb.EvaluateResponse]
 
@@ -58,8 +56,8 @@ class Call(msgspec.Struct):
     recall: Callable[[Call, RunRules], pb.EvaluateResponse] | None = None
     """Returns the result of the rules from the response cache, and runs them if it is not there."""
 
-    # From step 1:
-    request: Request = _EMPTY
+    # From `read_request`:
+    request: Request = Request({})
     """While the rules run, it may lack the fields that no rule reads."""
     skipped: list[Skipped] = []
     versions: ClusterVersions = DEFAULT_VERSIONS
@@ -67,8 +65,8 @@ class Call(msgspec.Struct):
     unknown_fields: Sequence[Misspelling] = ()
     unread: UnreadInput | None = None
 
-    # Only while the rules run; step 5 may follow an answer from the cache:
+    # Set only while the rules run, so an answer from the cache has none of them:
     run_rules: RunRules | None = None
-    """Asks them about a variant of this call."""
+    """Runs the rules for a variant of this call, such as one with another version of the kubelet."""
     admission: Admission | None = None
     placed: PlacedPod | None = None

@@ -15,7 +15,7 @@ from podlaw.v1 import policy_pb2 as pb
 
 OLDER_KUBELET: Final = "kubernetes/older-kubelet"
 _COMPARED_QUESTIONS: Final = ("", "localStorage", "localStorageReport", "nodePressure", "ranking", "rankingReasons")
-"""The whole call, and the single questions about evictions."""
+"""A call that names no question, and the questions about evictions."""
 
 _VERBS: Final = {Outcome.ADMITTED: "admits", Outcome.REJECTED: "rejects"}
 _TOPICS: Final[dict[str, Callable[[pb.PodOnNode], object]]] = {
@@ -49,22 +49,22 @@ def check_named_version(call: Call, response: pb.EvaluateResponse) -> Iterator[D
     request = call.request
     if "node" not in request.inputs or request.question not in _COMPARED_QUESTIONS:
         return
-    own = overruled_kubelet(call.versions, call.policy.minors, request.inputs["node"])
-    if own is None or call.run_rules is None:
+    kubelet = overruled_kubelet(call.versions, call.policy.minors, request.inputs["node"])
+    if kubelet is None or call.run_rules is None:
         return
-    versions = call.versions._replace(kubelet=own)
-    own_request = replace(request, kubernetes=versions.leading(request, call.policy).minor)
+    versions = call.versions._replace(kubelet=kubelet)
+    older_request = replace(request, kubernetes=versions.leading(request, call.policy).minor)
     try:
-        by_own = call.run_rules(replace(call, request=own_request, versions=versions))
+        older_response = call.run_rules(replace(call, request=older_request, versions=versions))
     except RequestError:  # the named version has answered, so this must not become an error
         return
 
-    if request.question and response.verdict.conclusions != by_own.verdict.conclusions:
-        yield Doubt(_kubelet_warning(own, "evictions"))
-    if topic := _differing_topic([response.verdict.on_node], [by_own.verdict.on_node]):
-        yield Doubt(_kubelet_warning(own, topic))
-    if topic := _differing_topic(response.node_report.pods, by_own.node_report.pods):
-        yield Doubt(_kubelet_warning(own, topic), part=response.node_report)
+    if request.question and response.verdict.conclusions != older_response.verdict.conclusions:
+        yield Doubt(_kubelet_warning(kubelet, "evictions"))
+    if topic := _differing_topic([response.verdict.on_node], [older_response.verdict.on_node]):
+        yield Doubt(_kubelet_warning(kubelet, topic))
+    if topic := _differing_topic(response.node_report.pods, older_response.node_report.pods):
+        yield Doubt(_kubelet_warning(kubelet, topic), part=response.node_report)
 
 
 def check_covered_versions(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
@@ -74,17 +74,17 @@ def check_covered_versions(call: Call, response: pb.EvaluateResponse) -> Iterato
         yield Doubt(warning_message(NEAREST_VERSION, notice, field="kubernetes"), part=part)
 
 
-def _differing_topic(pods: Sequence[pb.PodOnNode], by_own: Sequence[pb.PodOnNode]) -> str:
+def _differing_topic(pods: Sequence[pb.PodOnNode], others: Sequence[pb.PodOnNode]) -> str | None:
     for topic, read in _TOPICS.items():
-        if {pod.about: read(pod) for pod in pods} != {pod.about: read(pod) for pod in by_own}:
+        if {pod.about: read(pod) for pod in pods} != {pod.about: read(pod) for pod in others}:
             return topic
-    return ""
+    return None
 
 
-def _kubelet_warning(own: Version, topic: str) -> pb.Finding:
+def _kubelet_warning(kubelet: Version, topic: str) -> pb.Finding:
     text = (
-        f"the kubelet of {own.node_title} is {own.minor}, and answers differently about {topic} than the version "
-        f"that you named: --kubernetes {own.minor} shows its answer; in a request, replace `kubernetes` with "
-        "`control_plane`"
+        f"the kubelet of {kubelet.node_title} is {kubelet.minor}, and answers differently about {topic} than the "
+        f"version that you named: --kubernetes {kubelet.minor} shows its answer; in a request, replace `kubernetes` "
+        "with `control_plane`"
     )
     return warning_message(OLDER_KUBELET, text, field="kubernetes")

@@ -29,8 +29,8 @@ def check_constraints(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
         if lacks_status(quota):
             root = path_as_sent(f"resourceQuotas[{index}]", call.skipped)
             name = object_name(quota, "ResourceQuota")
-            text = "has no status.hard, so it limits nothing: send it as the cluster has it, with its status"
-            text = f"ResourceQuota {name.name or root} {text}"
+            problem = "has no status.hard, so it limits nothing: send it as the cluster has it, with its status"
+            text = f"ResourceQuota {name.name or root} {problem}"
             yield Doubt(warning_message(WITHOUT_STATUS, text, root=root, object=name._asdict()))
 
 
@@ -39,16 +39,16 @@ def check_skipped(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
     if not call.skipped:
         return
     titles = []
-    for name, _position, value in call.skipped[:_MAX_NAMED]:
-        metadata = value["metadata"]
-        titles.append(f"{CONSTRAINT_KINDS[name]} {metadata['namespace']}/{text_at(metadata, 'name')}")
+    for skipped in call.skipped[:_MAX_NAMED]:
+        metadata = skipped.value["metadata"]
+        titles.append(f"{CONSTRAINT_KINDS[skipped.input]} {metadata['namespace']}/{text_at(metadata, 'name')}")
     rest = f" and {len(call.skipped) - _MAX_NAMED} more" if len(call.skipped) > _MAX_NAMED else ""
     namespace = namespace_of(call.request.inputs)
     text = f"the object is in namespace {namespace}, so podlaw skipped {', '.join(titles)}{rest}"
 
-    name, position, value = call.skipped[0]
-    first = object_name(value, CONSTRAINT_KINDS[name])._asdict()
-    yield Doubt(warning_message(OTHER_NAMESPACE, text, root=f"{name}[{position}]", object=first))
+    first = call.skipped[0]
+    name = object_name(first.value, CONSTRAINT_KINDS[first.input])
+    yield Doubt(warning_message(OTHER_NAMESPACE, text, root=f"{first.input}[{first.position}]", object=name._asdict()))
 
 
 def lacks_status(quota: Any) -> bool:

@@ -14,6 +14,7 @@ import msgspec
 from podlaw.engine import Request
 from podlaw.engine.syntax.api_fields import field_tree, fields_of
 from podlaw.engine.syntax.types import innermost
+from podlaw.evaluation.doubts.unread_input import doubt_assurances
 from podlaw.evaluation.doubts.withdrawal import Claim, Doubt
 from podlaw.evaluation.state import Call
 from podlaw.manifests.json_path import at, path_text
@@ -26,43 +27,45 @@ from podlaw.v1 import policy_pb2 as pb
 
 _MAX_FIELDS: Final = 100
 """The search stops here, so the last field stands for all that may follow."""
-_SEARCHED_PODS: Final = 50
+_PODS_BEFORE_QUICK_CHECK: Final = 50
 """Building the types for msgspec takes as long as searching this many Pods, so a short run does without them."""
-_pod_numbers = count()
+_pods_seen = count()
 
 
 def list_unknown_fields(request: Request) -> list[Misspelling]:
     """Return the fields of the Pod that Kubernetes does not have; none for a single question."""
     pod = request.inputs.get("pod")
-    if pod is None or request.question or _is_regular(pod):
+    if pod is None or request.question or _passes_quick_check(pod):
         return []
     return list(islice(find_unknown_fields(pod, field_tree("Pod")), _MAX_FIELDS))
 
 
 def check_pod(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
     """Yield a warning for each unknown field that no rule has reported, and a doubt for each that can hide amounts."""
-    if call.unread and call.unread.field:
+    if call.unread and call.unread.field:  # it is in snake case, so `unread_input` has doubted the admission already
+        yield doubt_assurances(call.unread.field)
         return
     pod: Any = call.request.inputs.get("pod")
     for number, unknown in enumerate(call.unknown_fields, 1):
         value = at(pod, unknown.path)
-        if value is None and number < _MAX_FIELDS:
+        more_may_follow = number == _MAX_FIELDS
+        if value is None and not more_may_follow:
             continue
 
         path = path_text(unknown.path)
         reported = [finding.name for finding in response.verdict.findings if finding.explanation.at == path]
         if not reported and not is_stored(pod):  # a stored Pod can come from a later Kubernetes
             yield Doubt(warning_message(unknown.name, unknown.text, root="pod", explanation={"at": path}))
-        if number == _MAX_FIELDS or shipped_kinds().may_hide_amounts(unknown.path, value):
+        if more_may_follow or shipped_kinds().may_hide_amounts(unknown.path, value):
             explanation = {"at": path, "more": {CAUSE: reported[0] if reported else unknown.name}}
             text = f"requests or limits may be hidden in the {unknown.text}"
             yield Doubt(warning_message(NOT_CHECKED, text, root="pod", explanation=explanation), Claim.ADMISSION)
             yield Doubt(pb.Finding(field=f"pod.{path}", summary="is an unknown field: correct it"), Claim.ASSURANCES)
 
 
-def _is_regular(pod: Any) -> bool:
-    """Whether a Pod certainly has no unknown field. Every call asks this, and msgspec is much quicker than a search."""
-    if next(_pod_numbers) < _SEARCHED_PODS:
+def _passes_quick_check(pod: Any) -> bool:
+    """Whether msgspec shows that a Pod has no unknown field. Every call asks, and it is much quicker than a search."""
+    if next(_pods_seen) < _PODS_BEFORE_QUICK_CHECK:
         return False
     try:
         msgspec.convert(pod, _build_struct("Pod"))
@@ -73,7 +76,7 @@ def _is_regular(pod: Any) -> bool:
 
 @cache
 def _build_struct(api_type: str) -> Any:
-    """Return a type with the fields of an API type. Each takes an object, or a list of objects."""
+    """Return a msgspec type that accepts only the fields of an API type, at any depth. It checks no plain values."""
     members = []
     for name, field in fields_of(api_type).items():
         inner = innermost(field.type).name

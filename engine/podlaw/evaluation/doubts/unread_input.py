@@ -1,6 +1,7 @@
 """Warns about input that the rules overlook because of the way it is written.
 
-One example is ``init_containers`` for ``initContainers``, as Kubernetes' Python client names the field.
+In a Pod, that is a field in snake case, as Kubernetes' Python client writes ``init_containers``. In a LimitRange, a
+quota or a Node, it can also be a misspelt field. The kubelet's configuration can have thresholds in a wrong form.
 """
 
 from collections.abc import Iterator
@@ -61,21 +62,21 @@ def find_unread_input(call: Call, request: Request) -> UnreadInput | None:
 
 
 @lru_cache(256)
-def _recall_misspelling(kind: str, data: bytes) -> str:
+def _recall_misspelling(kind: str, data: bytes) -> str | None:
     return _find_misspelling(kind, decode(data))
 
 
-def _find_misspelling(kind: str, value: Any) -> str:
-    """Return why the rules cannot apply a LimitRange or ResourceQuota as intended; "" if it is spelt correctly."""
-    if not value:
+def _find_misspelling(kind: str, constraint: Any) -> str | None:
+    """Return why the rules cannot apply a LimitRange or ResourceQuota as intended, if it is empty or misspelt."""
+    if not constraint:
         return f"a {kind} of the request is empty"
 
-    entry = shipped_kinds().built_in.get(kind)
-    title = f"{kind} {text_at(value, 'metadata', 'name')}".strip()
-    constraints = {key: inner for key, inner in value.items() if key not in ("metadata", "status")}
-    if entry and (missing := misspelt_constraint(title, "", islice(misspellings(entry, constraints), 1))):
-        return f"{missing.reason}; {ADVICE}" if is_from_to_dict(value) else missing.reason
-    return ""
+    known_kind = shipped_kinds().built_in.get(kind)
+    title = f"{kind} {text_at(constraint, 'metadata', 'name')}".strip()
+    fields = {key: value for key, value in constraint.items() if key not in ("metadata", "status")}
+    if known_kind and (misspelt := misspelt_constraint(title, "", islice(misspellings(known_kind, fields), 1))):
+        return f"{misspelt.reason}; {ADVICE}" if is_from_to_dict(constraint) else misspelt.reason
+    return None
 
 
 def check_object(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
@@ -85,39 +86,38 @@ def check_object(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
         yield Doubt(finding_message(new_warning(call.unread.reason, NOT_CHECKED, explanation)), Claim.ADMISSION)
 
 
-def check_object_on_node(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
-    """Doubt the assurances about a node that an overlooked field of the object could change."""
-    if call.unread and call.unread.field:
-        yield _doubt_assurances(call.unread.field)
-
-
 def check_node_state(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
     """Warn about fields and eviction thresholds that the rules overlook in the state of the node."""
     if not call.message.HasField("node"):
         return
     inputs = call.request.inputs
-    unread = snake_case_on_node(inputs, call.policy) if "nodePods" in inputs else None
-    if unread:
-        yield _doubt_assurances(unread)
-        yield from _warn(response, unread)
-    settings = inputs.get("kubeletConfig")
-    if settings and (reason := derived(settings, NOT_READ, (), partial(unread_thresholds, settings))):
-        yield from _warn(response, UnreadField("kubeletConfig", reason))
-    elif not unread and (misspelt := find_misspelt_field(inputs)):
+    in_snake_case = snake_case_on_node(inputs, call.policy) if "nodePods" in inputs else None
+    if in_snake_case:
+        yield doubt_assurances(in_snake_case)
+        yield from _show_in_each_part(_build_warning(in_snake_case), response)
+
+    config = inputs.get("kubeletConfig")
+    if config and (reason := derived(config, NOT_READ, (), partial(unread_thresholds, config))):
+        yield from _show_in_each_part(_build_warning(UnreadField("kubeletConfig", reason)), response)
+    elif not in_snake_case and (misspelt := find_misspelt_field(inputs)):
         reason = f"is not a field that podlaw reads; correct it if you meant {misspelt.meant}"
-        yield from _warn(response, UnreadField(path_text(misspelt.path), reason), is_note=True)
+        note = _build_warning(UnreadField(path_text(misspelt.path), reason))
+        mark_as_node_note(note)
+        note.explanation.more[FIELD_PROBLEM] = reason
+        yield from _show_in_each_part(note, response)
 
 
-def _doubt_assurances(unread: UnreadField) -> Doubt:
+def doubt_assurances(unread: UnreadField) -> Doubt:
+    """Return the doubt that any Pod fits or escapes eviction, because the rules overlook a field."""
     return Doubt(pb.Finding(field=proto_path(unread.path), summary=unread.reason), Claim.ASSURANCES)
 
 
-def _warn(response: pb.EvaluateResponse, unread: UnreadField, *, is_note: bool = False) -> Iterator[Doubt]:
+def _build_warning(unread: UnreadField) -> pb.Finding:
     field = proto_path(unread.path)
-    finding = warning_message(NOT_READ, f"{field} {unread.reason}", root="node", field=field)
-    if is_note:
-        mark_as_node_note(finding)
-        finding.explanation.more[FIELD_PROBLEM] = unread.reason
+    return warning_message(NOT_READ, f"{field} {unread.reason}", root="node", field=field)
+
+
+def _show_in_each_part(finding: pb.Finding, response: pb.EvaluateResponse) -> Iterator[Doubt]:
     if response.HasField("node_report"):
         yield Doubt(finding, part=response.node_report)
     if response.verdict.HasField("on_node"):
