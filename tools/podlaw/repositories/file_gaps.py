@@ -1,7 +1,11 @@
-"""Notes the gaps that are files or folders: templates, what does not render, and patches that were skipped."""
+"""Notes the gaps that are files or folders: templates, what does not render, and patches that were skipped.
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import cached_property, partial
+A *gap* is a file that was not read as it is deployed; see ``dividing.gaps``. If the text of ``limits.yaml.j2`` shows a
+LimitRange, and an Application deploys its folder to ``shop``, the gap is noted with a constraint in that namespace.
+"""
+
+from collections.abc import Collection, Iterable, Sequence
+from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -38,84 +42,77 @@ class FileGaps:
         return DeployerGaps(Deployed(self._units, self._reader))
 
     def note_all(self) -> None:
-        """Give each notice about such a gap what it holds."""
-        units = self._units
-        for unit in units.all:
+        """Note all three kinds of gaps in the units."""
+        for unit in self._units.all:
             for notice in [notice for notice in unit.unchecked if notice.name == GAP]:
-                place = partial(self._place, namespace=self._planner.namespace, notice=notice)
-                note_template(unit, notice, self._settings, place)
+                file = real(notice.file)
+                found = scan_template(file, Files.data(file))
+                unread = self._assign_namespaces(found, file, self._planner.namespace, notice)
+                note_template(unit, notice, unread, self._settings)
 
         # A chart that renders with one of its values files only needs that file.
-        working_charts = {unit.tried_chart for unit in units.rendered if unit.subjects}
-        for result in units.results:
+        working_charts = {unit.tried_chart for unit in self._units.rendered if unit.subjects}
+        for result in self._units.results:
             if result.plan.name not in working_charts:
                 for job, notice in result.unread_jobs:
-                    self._note_job(job, result.unit, notice)
+                    self._note_unrendered(job, result.unit, notice)
 
         if not self._settings.render:
-            self._note_skipped_patches(units)
+            for folder in sorted(file.parent for file in self._planner.layout.files if file.name in KUSTOMIZATIONS):
+                if build := self._planner.discovery.kustomizations.closure([folder]):
+                    self._note_skipped_patches(build)
 
-    def _note_job(self, job: RenderJob, unit: Documents, notice: Notice) -> None:
-        excludable: Path | str = ""
+    def _note_unrendered(self, job: RenderJob, unit: Documents, notice: Notice) -> None:
+        """Note the gap of a kustomization or chart that does not render as a whole."""
+        excludable = None
         if job.kustomizations:
+            file = job.kustomizations[0].file
             found = list(scan_kustomizations(job.kustomizations, self._reader))
             withdraw_admission(unit, unit.subjects, f"{notice.title} is not rendered as a whole")
         else:
+            file = job.file
             charts = with_local_dependencies(job.folder, self._planner.files)
             found = [item for chart in charts for item in scan_chart(chart, job.settings.namespace, self._reader)]
-            if job.settings.tried_chart:
-                excludable = job.settings.values[0]
+            if job.settings.tried_chart:  # podlaw has only tried this values file, and nobody has asked for it
+                excludable = Path(job.settings.values[0])
             elif not job.settings.release and unit.name not in self._planner.declared_names:
                 excludable = job.folder
-        anchor = job.kustomizations[0].file if job.kustomizations else job.file
-        unread = self._place(found, anchor, job.settings.namespace, notice)
-        note_gap(unit, notice, unread, self._settings, file=anchor, excludable=excludable, clusters=unit.clusters)
+        unread = self._assign_namespaces(found, file, job.settings.namespace, notice)
+        note_gap(unit, notice, unread, self._settings, file=file, excludable=excludable, clusters=unit.clusters)
 
-    def _place(self, found: Iterable[Unread], anchor: Path, namespace: str, notice: Notice) -> list[Unread]:
+    def _assign_namespaces(self, found: Iterable[Unread], file: Path, default: str, notice: Notice) -> list[Unread]:
         """Return objects in each namespace that they can be in, and withdraw the admission of what they deploy."""
-        if self._settings.has_context_namespace and namespace == self._planner.namespace:
-            namespace = ""  # kubectl cannot apply a gap, so its context says nothing
-        return self._deployer_gaps.place(found, anchor, namespace, notice.title)
+        if self._settings.has_context_namespace and default == self._planner.namespace:
+            default = ""  # kubectl cannot apply a gap, so its context says nothing
+        return self._deployer_gaps.place(found, file, default, notice.title)
 
-    def _note_skipped_patches(self, units: Units) -> None:
-        """Make a gap of each kustomization that would change an object, which was read from its file instead."""
-        folders = sorted(file.parent for file in self._planner.layout.files if file.name in KUSTOMIZATIONS)
-        for folder in folders:
-            kustomizations = self._planner.discovery.kustomizations.closure([folder])
-            unread = list(self._withdraw_patched(kustomizations, units)) if kustomizations else []
-            if unread:
-                label = self._planner.files.label
-                text = "--no-render skips its patches: leave out that option"
-                notice = Notice(
-                    f"Kustomization {label(folder)}", text, label(kustomizations[0].file), name=UNAPPLIED_PATCH
-                )
-                units.plain_unit.unchecked.append(notice)
-                note_gap(units.plain_unit, notice, unread, self._settings)
-
-    def _withdraw_patched(self, kustomizations: Sequence[Kustomization], units: Units) -> Iterator[Unread]:
+    def _note_skipped_patches(self, build: Sequence[Kustomization]) -> None:
+        """Note a gap if the first kustomization of a build would change an object that was read from its file."""
         from podlaw.repositories.delivery.patched_children import may_be_changed_by
 
-        first = kustomizations[0]
-        files = {file for kustomization in kustomizations for file in kustomization.resources}
-        scanned = list(scan_kustomizations(kustomizations, self._reader))
-        for unit in units.all:
-            changed = [item for item in unit.subjects if real(item.file) in files and may_be_changed_by(first, item)]
-            withdraw_admission(
-                unit, changed, f"--no-render skips the patches in {self._planner.files.label(first.file)}"
-            )
-            changed_files = {(real(item.file), role_of(item)) for item in changed}
-            yield from (item for item in scanned if (item.file, item.role) in changed_files)
+        overlay = build[0]
+        label = self._planner.files.label(overlay.file)
+        resources = {file for kustomization in build for file in kustomization.resources}
+        scanned = list(scan_kustomizations(build, self._reader))
+        unread: list[Unread] = []
+        for unit in self._units.all:
+            included = (subject for subject in unit.subjects if real(subject.file) in resources)
+            patched = [subject for subject in included if may_be_changed_by(overlay, subject)]
+            withdraw_admission(unit, patched, f"--no-render skips the patches in {label}")
+            files_and_roles = {(real(subject.file), role_of(subject)) for subject in patched}
+            unread += (item for item in scanned if (item.file, item.role) in files_and_roles)
+
+        if unread:
+            title = f"Kustomization {self._planner.files.label(overlay.file.parent)}"
+            notice = Notice(title, "--no-render skips its patches: leave out that option", label, name=UNAPPLIED_PATCH)
+            self._units.plain_unit.unchecked.append(notice)
+            note_gap(self._units.plain_unit, notice, unread, self._settings)
 
 
-def note_template(
-    unit: Documents, notice: Notice, settings: Settings, place: Callable[[Iterable[Unread], Path], list[Unread]]
-) -> None:
-    """Give the notice about a template what it holds. ``place`` says where deployers can put the objects of a file."""
+def note_template(unit: Documents, notice: Notice, unread: Collection[Unread], settings: Settings) -> None:
+    """Note the gap of a template, which holds the ``unread`` objects."""
     # The reader has marked its constraints as missing, but without a look at its deployers.
     stale = {missing.reason for missing in unit.missing_constraints if missing.file == notice.file}
     unit.missing_constraints = [missing for missing in unit.missing_constraints if missing.reason not in stale]
     unit.state.missing_objects = {key: why for key, why in unit.state.missing_objects.items() if why not in stale}
-
-    file = real(notice.file)
-    unread = place(scan_template(file, Files.data(file)), file)
-    note_gap(unit, notice, unread, settings, excludable=notice.file)
+    note_gap(unit, notice, unread, settings, excludable=Path(notice.file))

@@ -1,7 +1,7 @@
 """Finds what ``podlaw audit`` reads; what comes from a cluster or standard input becomes a file first."""
 
 import argparse
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
 
@@ -24,8 +24,9 @@ from podlaw.manifests.problems.notices import GAP
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.deployers.gitops import DEPLOYER_GROUPS, is_deployer
-from podlaw.repositories.dividing.unread_objects import Unread
+from podlaw.repositories.dividing.unread_objects import scan_template
 from podlaw.repositories.file_gaps import note_template
+from podlaw.repositories.inputs.files import Files, real
 from podlaw.repositories.inputs.settings import Settings
 from podlaw.workloads.gaps import mark_gaps
 from podlaw.workloads.unit_versions import nodes_of_units
@@ -69,15 +70,14 @@ def collect_inputs(options: argparse.Namespace, folder: Path) -> Inputs:
 def left_out_rows(left_out: Documents, parts: Sequence[Part], question: Question, settings: Settings) -> Tally:
     """Return the rows about the files that were left out. A template fails if ``parts`` have constraints for it."""
     templates = [notice for notice in left_out.unchecked if notice.name == GAP]
+    # An audit of plain files does not follow Argo CD or Flux, which may deploy a template to any namespace.
     may_be_moved = bool(templates) and any(map(_has_deployer, parts))
-
-    def place(unread: Iterable[Unread], _file: Path) -> list[Unread]:
-        """An audit of plain files does not follow Argo CD or Flux, which may deploy a template to any namespace."""
-        return [item._replace(namespace=EVERYWHERE) if may_be_moved else item for item in unread]
-
     for notice in templates:
         if not settings.excludes(Path(notice.file)):
-            note_template(left_out, notice, settings, place)
+            file = real(notice.file)
+            found = scan_template(file, Files.data(file))
+            unread = [item._replace(namespace=EVERYWHERE) if may_be_moved else item for item in found]
+            note_template(left_out, notice, unread, settings)
 
     left_out.ignored = settings.ignored
     left_out.occupied_namespaces = [EVERYWHERE]  # the Pods have yet to be read

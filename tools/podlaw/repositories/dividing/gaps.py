@@ -1,13 +1,13 @@
 """Notes the *gaps* of a repository: its own files that podlaw has not read as they are deployed.
 
-    the gap                                     it stands at
+    what was not read                           the gap is reported at
     a template                                  that file
     a chart or kustomization, or a part of it   that folder
     a patch that ``--no-render`` has skipped    its kustomization
-    a setting of a deployer                     that deployer; see ``delivery.deployer_gaps``
+    a setting of Argo CD or Flux                the object that has it, the *deployer*; see ``delivery.deployer_gaps``
 
-podlaw does not guess where a gap leads. It only notes what the gap holds, and :mod:`podlaw.workloads.gaps` decides by
-that whether the run fails.
+podlaw does not guess what a gap would render. It only notes what the gap *holds*, such as a LimitRange for ``shop`` in
+``limits.yaml.j2``. From that, :mod:`podlaw.workloads.gaps` decides whether the run fails.
 """
 
 import glob
@@ -34,40 +34,42 @@ def note_gap(  # noqa: PLR0913 - what only some gaps have is named
     settings: Settings,
     *,
     file: Path | None = None,
-    excludable: Path | str = "",
+    excludable: Path | None = None,
     clusters: Collection[str] = (),
 ) -> None:
-    """Add to a notice of a unit what its gap holds. No workload that its constraints may reach counts as admitted.
+    """Attach a :class:`Gap` with the ``unread`` objects to a notice of a unit, and mark its constraints as missing.
 
     The gap is named after ``file``, by default that of the notice. Excluding ``excludable`` would remove it.
     """
     if not unread:
         return
 
-    def list_namespaces(role: Role) -> frozenset[str]:
-        return frozenset(item.namespace or EVERYWHERE for item in unread if item.role is role)
-
     name = os.path.relpath(file or notice.file, settings.file.parent)
     if notice.identity:  # of a deployer, which may share its file with others
         _kind, namespace, deployer, _place = notice.identity
         name += f"#{namespace}/{deployer}"
     gap = Gap(
-        constraints=list_namespaces(Role.CONSTRAINT),
-        workloads=list_namespaces(Role.WORKLOAD),
-        holds_deployer=bool(list_namespaces(Role.DEPLOYER)),
+        constraints=_list_namespaces(unread, Role.CONSTRAINT),
+        workloads=_list_namespaces(unread, Role.WORKLOAD),
+        holds_deployer=any(item.role is Role.DEPLOYER for item in unread),
         name=name,
         is_accepted=name in settings.accepted_gaps,
-        ignore_style=_find_style("ignore", settings),
+        ignore_style=_find_list_style("ignore", settings),
         setting=_advise_exclusion(excludable, settings) if excludable else None,
     )
     unit.unchecked = [replace(other, gap=gap) if other is notice else other for other in unit.unchecked]
-    where = f"the {notice.title} {notice.file}" if notice.title.islower() else notice.title
-    reason = f"the LimitRanges or quotas in {where} were not applied"
+
+    # A deployer in the gap may lead to any cluster, and so may a cluster without a name.
     known_clusters = frozenset(() if gap.holds_deployer or "" in clusters else clusters)
+    where = f"the {notice.title} {notice.file}" if notice.title.islower() else notice.title  # "the template a.j2"
+    reason = f"the LimitRanges or quotas in {where} were not applied"
     for namespace in sorted(gap.constraints):
-        unit.missing_constraints.append(
-            MissingConstraints(namespace, reason, notice.file, is_evident=False, clusters=known_clusters)
-        )
+        missing = MissingConstraints(namespace, reason, notice.file, is_evident=False, clusters=known_clusters)
+        unit.missing_constraints.append(missing)
+
+
+def _list_namespaces(unread: Iterable[Unread], role: Role) -> frozenset[str]:
+    return frozenset(item.namespace or EVERYWHERE for item in unread if item.role is role)
 
 
 def withdraw_admission(unit: Documents, subjects: Iterable[Subject], reason: str) -> None:
@@ -78,14 +80,14 @@ def withdraw_admission(unit: Documents, subjects: Iterable[Subject], reason: str
             unit.subjects[position] = replace(item, unchecked=item.unchecked or reason)
 
 
-def _advise_exclusion(path: Path | str, settings: Settings) -> Setting:
+def _advise_exclusion(path: Path, settings: Settings) -> Setting:
     """Return the line of settings that excludes a file or folder."""
     pattern = glob.escape(os.path.relpath(path, settings.file.parent))
     entry = json.dumps(pattern if "/" in pattern else f"./{pattern}")
-    return Setting.adding("exclude", entry, _find_style("exclude", settings))
+    return Setting.adding("exclude", entry, _find_list_style("exclude", settings))
 
 
-def _find_style(key: str, settings: Settings) -> ListStyle:
+def _find_list_style(key: str, settings: Settings) -> ListStyle:
     found = re.search(rf'^[^#\n]*\b{key}"?:\s*(\[)?'.encode(), Files.data(settings.file), re.MULTILINE)
     if found is None:
         return ListStyle.ABSENT

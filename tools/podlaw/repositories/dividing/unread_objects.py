@@ -22,7 +22,7 @@ _AMOUNTS: Final = re.compile(r"\b(resources|replicas)\b")
 
 
 class Role(Enum):
-    """What an object means for a gap."""
+    """Why an object matters: it is a LimitRange or quota, is checked itself, or lets Argo CD or Flux deploy more."""
 
     CONSTRAINT = auto()
     WORKLOAD = auto()
@@ -34,7 +34,7 @@ class Unread(NamedTuple):
 
     role: Role
     namespace: str
-    """"" if it names none."""
+    """It is empty if the object names none."""
     file: Path
     deployer: Subject | None = None
     """The object itself, if it is a deployer that can be decoded."""
@@ -75,7 +75,7 @@ def scan_kustomizations(kustomizations: Sequence[Kustomization], reader: UnitRea
     for kustomization in kustomizations:
         # The namespace of an overlay wins over those of its bases.
         own = text_at(kustomization.fields, "namespace")
-        namespaces = {name or own for name in inherited.get(kustomization.file.parent, [""])}
+        namespaces = {of_overlay or own for of_overlay in inherited.get(kustomization.file.parent, [""])}
         for folder in kustomization.includes:
             inherited.setdefault(folder, set()).update(namespaces)
 
