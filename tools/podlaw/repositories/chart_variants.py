@@ -8,13 +8,12 @@ and keeps a ``draft_job`` for each chart, which records the files that the chart
 """
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from pathlib import Path
 from typing import Any, Final
 
 from podlaw.manifests.files.file_types import is_object
-from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Source
 from podlaw.repositories.deployers.gitops import is_deployer
 from podlaw.repositories.dividing.planning import UnitPlan
@@ -34,24 +33,27 @@ _VALUE_REFERENCE: Final = re.compile(rb"""\.Values[. "]+(\w[\w-]*)""")
 _CHART_PATH: Final = re.compile(rb"""\bchart(?:Path)?["']?:[ \t]*["']?([\w./-]+)""")
 
 
-def find_edited_charts(draft: Draft, units: Units) -> list[RenderJob]:
-    """Return the charts that read a file which is being edited, one for each folder."""
+def add_chart_variants(units: Units, reader: UnitReader, common: SharedConstraints) -> Units:
+    """If ``--fix`` edits charts, account for the other ways in which they are installed."""
+    draft = reader.settings.draft
+    if draft is None or not draft.watched:
+        return units
     edited = {JobKey(job.unit_name, job.file) for job in draft.readers_of(draft.watched)}
-    by_folder = {chart.folder: chart for chart in units.jobs if _key_in_draft(chart) in edited}
-    return list(by_folder.values())
+    charts = {chart.folder: chart for chart in units.jobs if _key_in_draft(chart) in edited}.values()  # one per folder
+    _register_installers(draft, charts, units, reader.planner.layout)
+    return units.with_results(_render_variants(charts, units, reader, common))
 
 
 def _key_in_draft(chart: RenderJob) -> JobKey:
     return JobKey(unit_name=chart.settings.name, file=chart.folder / CHART)
 
 
-def render_chart_variants(
+def _render_variants(
     charts: Iterable[RenderJob], units: Units, reader: UnitReader, common: SharedConstraints
-) -> list[Rendered]:
-    """Return a unit for each chart and unused values file, under the same constraints as the unit of the chart."""
+) -> Iterator[Rendered]:
+    """Yield a unit for each chart and unused values file, under the same constraints as the unit of the chart."""
     planner = reader.planner
     used_values = {real(name) for plan in units.plans for name in plan.settings.all_values}
-    variants = []
     for chart in charts:
         original = next(unit for unit in units.all if unit.name == chart.settings.name)
         possible_values = set(_find_further_values(chart.folder, planner.layout.files, planner.discovery))
@@ -61,8 +63,7 @@ def render_chart_variants(
             variant.unit.foreign_paths = original.foreign_paths
             common.apply_to(variant.unit)
             give_outer_constraints(original, variant.unit)
-            variants.append(variant)
-    return variants
+            yield variant
 
 
 def _plan_variant(chart: RenderJob, values_file: Path, files: Files) -> UnitPlan:
@@ -71,14 +72,12 @@ def _plan_variant(chart: RenderJob, values_file: Path, files: Files) -> UnitPlan
     return UnitPlan(settings, [chart._replace(settings=settings, kustomizations=())], plain=[])
 
 
-def register_installers(
-    draft: Draft, charts: Iterable[RenderJob], units: Sequence[Documents], layout: InputLayout
-) -> None:
+def _register_installers(draft: Draft, charts: Iterable[RenderJob], units: Units, layout: InputLayout) -> None:
     """Add a job to the draft for each file that installs one of the charts, such as a ``helmfile.yaml``.
 
     podlaw cannot render these, but an edit of the chart reaches them. The files of Argo CD and Flux are left out.
     """
-    deployer_files = {subject.file for unit in units for subject in unit.state.objects if is_deployer(subject)}
+    deployer_files = {subject.file for unit in units.all for subject in unit.state.objects if is_deployer(subject)}
     sources = [*layout.unlisted, *layout.plain_sources, *map(file_source, layout.templates)]
     candidates = [source for source in sources if source.label not in deployer_files]
 
