@@ -13,7 +13,6 @@ Remote components and the plugins of transformers stay, because they may change 
 import os
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from functools import cache
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
@@ -44,34 +43,38 @@ class LocalPart(NamedTuple):
     left_out: RenderError | None = None
     """Why an entry was left out; of several, the worst."""
     is_complete: bool = True
-    """Whether no answer can depend on those entries."""
+    """Whether no answer can depend on the entries that were left out."""
 
 
 def find_local_part(written: Sequence[Kustomization], scanner: Kustomizations, *, allow_remote: bool) -> LocalPart:
     """Return what can be built of a kustomization and all that it includes."""
-    may_copy_values = cache(lambda: any(map(_may_copy_values, written)))  # it reads all files
-    kept = []
-    harmless: list[RenderError] = []
-    others: list[RenderError] = []
+    kept_fields = []
+    errors = []
+    errors_of_non_secrets = []
     for kustomization in written:
         fields = dict(kustomization.fields)
         for key, entry, error in _list_unavailable(kustomization, scanner, allow_remote=allow_remote):
             fields[key] = [other for other in fields[key] if other is not entry]
-            is_secret = key == "generators" and _generates_secrets(scanner.with_fields(kustomization, {key: [entry]}))
-            (harmless if is_secret and not may_copy_values() else others).append(error)
-        kept.append(fields)
-    left_out = max(others or harmless, key=lambda error: error.is_error, default=None)
+            errors.append(error)
+            if key != "generators" or not _generates_secrets(kustomization, entry, scanner):
+                errors_of_non_secrets.append(error)
+        kept_fields.append(fields)
 
-    missing = _find_missing_data(written, scanner)
-    empty_files = [] if missing and may_copy_values() else missing
-    if not empty_files and not left_out:
+    empty_files = _find_missing_data(written, scanner)
+    relevant_errors = errors_of_non_secrets
+    lacks_generated_data = empty_files or errors != errors_of_non_secrets
+    if lacks_generated_data and any(map(_may_copy_values, written)):  # then the missing data can change a workload
+        empty_files, relevant_errors = [], errors
+    if not empty_files and not errors:
         return LocalPart(written, files={})
+
     edited = [
         scanner.with_fields(kustomization, _with_direct_paths(fields, kustomization.file.parent))
-        for kustomization, fields in zip(written, kept, strict=True)
+        for kustomization, fields in zip(written, kept_fields, strict=True)
     ]
     files = {item.file: encode(item.fields) for item in edited} | dict.fromkeys(empty_files, b"")
-    return LocalPart(edited, files, left_out, is_complete=not others)
+    worst_error = max(relevant_errors or errors, key=lambda error: error.is_error, default=None)
+    return LocalPart(edited, files, left_out=worst_error, is_complete=not relevant_errors)
 
 
 def _list_unavailable(
@@ -80,7 +83,7 @@ def _list_unavailable(
     """Yield the key of each entry that Kustomize must not follow, the entry, and the reason."""
     is_local = not kustomization.is_remote and all(map(os.path.exists, kustomization.resources))
     if is_local and not kustomization.has_plugin and not kustomization.charts:
-        return
+        return  # this saves a scan of each entry
     chart_homes = {"helmglobals": kustomization.fields.get("helmglobals")}
     for key in ("resources", "bases", "generators", "helmcharts"):
         for entry in items_at(kustomization.fields, key):
@@ -96,15 +99,15 @@ def _list_unavailable(
                 yield key, entry, RenderError(FAILS, detail, is_error=True)
 
 
-def _generates_secrets(kustomization: Kustomization) -> bool:
-    """Whether the kind of its only generator says so, and the encrypted files show no kind that podlaw evaluates."""
-    (generator,) = map(str, kustomization.fields["generators"])
-    documents = documents_in(Files.data(kustomization.file.parent / generator) or generator.encode(errors="replace"))
-    if not documents or not all(_SECRET_KIND.search(text_at(document.value, "kind")) for document in documents):
+def _generates_secrets(kustomization: Kustomization, generator: Any, scanner: Kustomizations) -> bool:
+    """Whether a plugin has a kind such as ``ksops``, and its encrypted files show no kind that podlaw evaluates."""
+    path_or_text = str(generator)
+    config = Files.data(kustomization.file.parent / path_or_text) or path_or_text.encode(errors="replace")
+    kinds = [text_at(document.value, "kind") for document in documents_in(config)]
+    if not kinds or not all(map(_SECRET_KIND.search, kinds)):
         return False
-    return not any(
-        UnreadableFile(Files.data(file), shipped_kinds()).has_known_kind for file in kustomization.other_files
-    )
+    encrypted_files = scanner.with_fields(kustomization, {"generators": [generator]}).other_files
+    return not any(UnreadableFile(Files.data(file), shipped_kinds()).has_known_kind for file in encrypted_files)
 
 
 def _may_copy_values(kustomization: Kustomization) -> bool:
@@ -124,7 +127,7 @@ def _find_missing_data(kustomizations: Sequence[Kustomization], scanner: Kustomi
 
 
 def _with_direct_paths(fields: dict[str, Any], folder: Path) -> dict[str, Any]:
-    """Return fields that include others without links or detours. These would lead back to the unedited files."""
+    """Return the fields with paths that have no links or detours, which would lead back to the unedited files."""
 
     def shorten(entry: Any) -> Any:
         if not isinstance(entry, str) or entry.startswith("/"):  # Kustomize includes no folder by an absolute path
