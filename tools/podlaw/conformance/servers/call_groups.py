@@ -1,14 +1,14 @@
 """Sends a shipped case together with eleven similar ones: in concurrent calls, and in one batch.
 
-Each answer must equal the one that the server gives to the same request alone. So a case does not fail because the
-server is wrong about one of the others. These come from the case's file, so they are the same if it is replayed alone.
+This finds a server that mixes up requests, for example by keeping the LimitRanges of one for the next. Each answer must
+equal the one that the server gives to the same request alone, so a case does not fail for a wrong answer to another.
+The similar cases come from the file of the case, so they are the same if it is replayed alone.
 """
 
 import random
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from copy import deepcopy
 from functools import lru_cache
 from itertools import cycle, islice
 from pathlib import Path
@@ -31,7 +31,8 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import RefusedQuestion
 
 _GROUP_SIZE: Final = 12
-_REPEAT_EVERY: Final = 3
+_COPY_SPACING: Final = 3
+"""A batch also has copies of the case with other facets, at every third place."""
 _INVALID_INDEX: Final = 5
 """The place of the invalid request in the batch. It has valid ones on both sides."""
 _INVALID_REQUEST: Final = pb.EvaluateRequest(pod={"manifest": b"{"})
@@ -39,7 +40,7 @@ _CONCLUSIONS: Final = Field("verdict.conclusions", "", (), read=lambda found: re
 """The answer to a question."""
 
 
-class _Kind(NamedTuple):
+class _Traits(NamedTuple):
     """What similar cases share. A server that can answer one of them can be asked the others."""
 
     file: str
@@ -48,7 +49,7 @@ class _Kind(NamedTuple):
     has_limit_ranges: bool
 
     @classmethod
-    def of(cls, case: Case) -> _Kind:
+    def of(cls, case: Case) -> _Traits:
         return cls(case.file, case.kubernetes, frozenset(case.expect), bool(case.input.get("limitRanges")))
 
 
@@ -67,16 +68,16 @@ class _Member(NamedTuple):
 def check_group(
     server: Service, case: Case, facet: str, first: Exchange, fields: ComparedFields
 ) -> Iterator[Objection]:
-    """Yield the objections against the group of a case, whose first call is ``first``."""
+    """Yield the objections against the group of a case, whose ``first`` call has been made. They fail ``facet``."""
     own = _Member(case.id, first)
-    others = _ask_similar(server, _Kind.of(case), facet) or [own]
+    others = _ask_similar(server, _Traits.of(case), facet) or [own]
     members = [*islice(cycle(others), _GROUP_SIZE - 1), own]
     group = _Group(server, tuple(members), facet, fields)
     yield from attempt(group.send_concurrently, "among concurrent ones", facet)
 
     if not first.request.question:  # the server has answered these rightly alone, so only the batch is to blame
         for number, facets in enumerate(list_usual_facets(first.request, fields)):
-            members.insert(number * _REPEAT_EVERY, own._replace(facets=facets))
+            members.insert(number * _COPY_SPACING, own._replace(facets=facets))
     group = _Group(server, members, facet, fields)
     yield from attempt(group.send_as_batch, "of BatchEvaluate", facet, optional_feature="batches")
 
@@ -86,21 +87,24 @@ def _read_shipped(file: str) -> list[Case]:
     return read_cases([Path(file)])
 
 
-@lru_cache(1)  # the similar cases of each kind are sent alone only once
-def _ask_similar(server: Service, kind: _Kind, facet: str) -> list[_Member]:
-    """Return some cases of a kind with their answers, without those that the server does not answer."""
-    similar = [case for case in _read_shipped(kind.file) if _Kind.of(case) == kind]
+@lru_cache(1)  # the similar cases with these traits are sent alone only once
+def _ask_similar(server: Service, traits: _Traits, facet: str) -> list[_Member]:
+    """Send some cases with these traits one by one, and return those that the server answers."""
+    similar = [case for case in _read_shipped(traits.file) if _Traits.of(case) == traits]
     random.Random(0).shuffle(similar)  # noqa: S311 - nothing is secret
     members = []
     for case in similar[: _GROUP_SIZE - 1]:
         calls = ServiceCalls(server.evaluate, case)
         with suppress(CaseError, *CALL_ERRORS):
             CaseEvaluator(case.input, case.kubernetes, calls.ask, calls.call).answer(facet)
-        members += [_Member(case.id, exchange) for exchange in calls.exchanges[:1]]
+        if calls.exchanges:
+            members.append(_Member(case.id, alone=calls.exchanges[0]))
     return members
 
 
 class _Group(NamedTuple):
+    """The cases to send together, the facet that an objection fails, and the fields to compare."""
+
     server: Service
     members: Sequence[_Member]
     facet: str
@@ -117,15 +121,14 @@ class _Group(NamedTuple):
                 yield from self._compare(member, response.result(), "among concurrent calls")
 
     def send_as_batch(self) -> list[Objection]:
-        valid_batch = self._build_batch()
-        batch = deepcopy(valid_batch)
+        batch = self._build_valid_batch()
         batch.requests.insert(_INVALID_INDEX, _INVALID_REQUEST)
         try:
             results = list(self.server.evaluate_batch(batch).results)
         except CALL_ERRORS as error:
             if not is_refusal(error):
                 raise
-            self.server.evaluate_batch(valid_batch)  # a server without batches rejects this one, too
+            self.server.evaluate_batch(self._build_valid_batch())  # a server without batches rejects this one, too
             return [Objection("in a batch, one invalid request makes the whole batch fail", self.facet)]
 
         if len(results) != len(batch.requests):
@@ -134,8 +137,8 @@ class _Group(NamedTuple):
             raise UnsupportedRequest(results[0].error.message)
         return list(self._compare_results(results))
 
-    def _build_batch(self) -> pb.BatchEvaluateRequest:
-        """Set the LimitRanges of the last request for the batch, and remove them from each request that has them."""
+    def _build_valid_batch(self) -> pb.BatchEvaluateRequest:
+        """Return a batch that tests inheritance: requests with the LimitRanges of the last get them from the batch."""
         batch = pb.BatchEvaluateRequest(requests=[member.build_request() for member in self.members])
         last = batch.requests[-1]
         if object_field(last) and all(request.limit_ranges for request in batch.requests):

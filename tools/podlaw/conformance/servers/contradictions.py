@@ -29,7 +29,7 @@ from podlaw.conformance.service_calls import Exchange
 from podlaw.messages.responses.outcome import ADMISSIONS, is_rejected, outcome_of
 from podlaw.v1 import policy_pb2 as pb
 
-_ADMISSIONS: Final = {number: name for name, number in pb.Admission.items()}
+_OUTCOMES: Final = {number: name for name, number in pb.Admission.items()}
 _MEANINGS: Final = {
     pb.ADMISSION_ADMITTED: "admits the object",
     pb.ADMISSION_REJECTED: "rejects the object",
@@ -45,7 +45,7 @@ _OWN_POD: Final = "pod"
 def find_contradictions(
     exchanges: Collection[Exchange], facets: Collection[str], selectors: Collection[str]
 ) -> Iterator[Objection]:
-    """Yield each contradiction in what is compared."""
+    """Yield the contradictions in those parts of a case that its ``facets`` have, and the ``selectors`` choose."""
     for check, parts in _CHECKS.items():
         if facet := find_compared_facet(parts, facets, selectors):
             for exchange in exchanges:
@@ -64,7 +64,7 @@ def _check_decision(exchange: Exchange) -> Iterator[str]:
         decision = pb.ADMISSION_NOT_CHECKED
 
     if response.outcome != decision:
-        yield f"outcome is {_ADMISSIONS.get(response.outcome, response.outcome)}, but the verdict {_MEANINGS[decision]}"
+        yield f"outcome is {_OUTCOMES.get(response.outcome, response.outcome)}, but the verdict {_MEANINGS[decision]}"
     if decision == pb.ADMISSION_NOT_CHECKED:  # another implementation may set `allowed` from its rejections alone
         return
     if response.verdict.allowed != (decision == pb.ADMISSION_ADMITTED):
