@@ -41,4 +41,4 @@ def test_an_example_covers_other_own_rules_without_running_unrelated_ones(tmp_pa
     assert check(policy) == []
     (uncovered,) = coverage(policy, observer).uncovered
     assert uncovered.description == "`pod.namespace is empty` never failed"
-    assert not [rule for rule in observer.judged if "validation" in rule.ruleset]
+    assert not [rule for rule in observer.evaluated if "validation" in rule.ruleset]

@@ -17,7 +17,6 @@ from podlaw.engine.syntax.effects import Deny, Rank, Take
 from podlaw.engine.syntax.exceptions import WARN
 from podlaw.engine.syntax.expression_tree import Tree, list_fields
 from podlaw.engine.syntax.facts import Field
-from podlaw.engine.syntax.outline import Stage
 from podlaw.engine.syntax.rule_tree import Case, Definition, Rule, RuleSet, Source, definitions_in
 from podlaw.engine.syntax.tables import Table
 from podlaw.engine.values.own_names import is_generated
@@ -68,7 +67,8 @@ def _merge_versions(versions: Iterable[Declaration]) -> Iterable[Declaration]:
 
 def _list_stages(tree: PolicyTree) -> Iterator[Declaration]:
     for stage in tree.policy.stages:
-        lines = tuple(_format_stage(stage))
+        options = _format_options({"of": stage.of, "questions only": stage.for_questions})
+        lines = (f"code: {stage.code}", f"rulesets: {_join_texts(stage.rule_sets)}", *options)
         yield Declaration(stage.place, lines, name=f"stage {stage.name}", content=content_of(stage))
 
 
@@ -112,13 +112,6 @@ def _list_fields(tree: PolicyTree) -> Iterator[Declaration]:
                 continue  # the rule with the path shows the change
             lines = tuple(_format_field(field))
             yield Declaration(kind.place, lines, name=f"fact {kind.name}.{field.name}", content=content_of(field))
-
-
-def _format_stage(stage: Stage) -> Iterator[str]:
-    """Yield the lines of a stage."""
-    yield f"code: {stage.code}"
-    yield f"rulesets: {_join_texts(stage.rule_sets)}"
-    yield from _format_options({"of": stage.of, "questions only": stage.for_questions})
 
 
 def _format_definition(definition: Definition) -> list[str]:

@@ -83,8 +83,8 @@ def evidence(mutation: Mutation, cases: Iterable[Case]) -> Evidence:
     with_effect: dict[RuleName, list[int]] = defaultdict(list)
     without_effect: dict[RuleName, list[int]] = defaultdict(list)
     for case in cases:
-        observer.judged.clear()
-        observer.spoke.clear()
+        observer.evaluated.clear()
+        observer.fired.clear()
         evaluator = _make_evaluator(case, mutation.policy)
         facets = [facet for facet in sorted(case.expect) if _answers_as_recorded(evaluator, case, facet)]
         if not facets:
@@ -94,8 +94,8 @@ def evidence(mutation: Mutation, cases: Iterable[Case]) -> Evidence:
         result.cases.append(case)
         result.facets.append(facets)
 
-        fired_rules = {(rule.ruleset, rule.rule) for rule, _ in observer.spoke}
-        evaluated_rules = {(rule.ruleset, rule.rule) for rule in observer.judged}
+        fired_rules = {(rule.ruleset, rule.rule) for rule, _ in observer.fired}
+        evaluated_rules = {(rule.ruleset, rule.rule) for rule in observer.evaluated}
         for name in evaluated_rules & fired_rules:
             with_effect[name].append(number)
         for name in evaluated_rules - fired_rules:

@@ -72,10 +72,10 @@ def _check_cases(tree: PolicyTree, observer: Observer) -> Iterator[tuple[bool, U
     for rule_set in tree.own_rule_sets:
         for rule in tree.own_rules(rule_set):
             key = RuleKey(rule_set.name, rule.name, rule.place.line)
-            yield key in observer.judged, Uncovered(rule.place, "rule", f"`{rule.name}` had no facts to judge")
+            yield key in observer.evaluated, Uncovered(rule.place, "rule", f"`{rule.name}` had no facts to judge")
             for case in rule.cases:
                 label = f"case {case.number} of `{rule.name}`" if len(rule.cases) > 1 else f"`{rule.name}`"
-                yield (key, case.number) in observer.spoke, Uncovered(case.place, "case", f"{label} never spoke")
+                yield (key, case.number) in observer.fired, Uncovered(case.place, "case", f"{label} never spoke")
 
 
 def _check_comparisons(tree: PolicyTree, observer: Observer) -> Iterator[tuple[bool, Uncovered]]:

@@ -1,13 +1,12 @@
 """Records what rules do, for coverage and mutation testing: which cases apply, and how comparisons turn out.
 
 The compiled rules stay as they are. Each rule gets a *probe*, a second function that repeats its conditions, and only
-reports to the :class:`Observer`. It runs before the rule's pass, and looks roughly like this, with ``watch`` as the
-observer::
+reports to the :class:`Observer`. It runs before the rule's pass, and looks roughly like this::
 
     for container in pod.containers:
-        watch.judged.add(rule)
-        if watch.held(site, container.name == "app"):
-            watch.spoke.add((rule, 1))
+        observer.evaluated.add(rule)
+        if observer.record(site, container.name == "app"):
+            observer.fired.add((rule, 1))
             continue
 """
 
@@ -30,9 +29,6 @@ from podlaw.engine.syntax.expression_tree import expressions
 from podlaw.engine.syntax.outline import Question
 from podlaw.engine.values.generated_names import NAMES
 from podlaw.engine.values.unreadable import UnreadableField
-
-_OBSERVER = "watch"
-"""The name of the observer in the generated functions."""
 
 
 class RuleKey(NamedTuple):
@@ -63,7 +59,7 @@ class _ObservingCode(ExpressionCode):
         code = super().of(term)
         if term.operation not in ("compare", "test"):
             return code
-        return f"{_OBSERVER}.held({self.constant(site_of(term))}, {code})"
+        return f"observer.record({self.constant(site_of(term))}, {code})"
 
     def format_source(self, slot: str, source: Term, where: Term | None, inner_slots: Collection[str] = ()) -> str:
         """Return the whole list; an index lookup would hide a comparison from the observer."""
@@ -93,26 +89,26 @@ class _ObservingWriter(FunctionWriter):
             depth += 1
             if binding.where is not None:
                 line(depth, f"if not {self.code.of(binding.where)}: continue")
-        line(depth, f"{_OBSERVER}.judged.add({key})")
+        line(depth, f"observer.evaluated.add({key})")
 
         written_lets: set[str] = set()
         for case in rule.cases:
-            self.bind(rule, case.when, written_lets, depth)
+            self.write_lets(rule, case.when, written_lets, depth)
             condition = "True" if case.when is None else self.code.of(case.when)
             line(depth, f"if {condition}:")
-            line(depth + 1, f"{_OBSERVER}.spoke.add(({key}, {case.number}))")
+            line(depth + 1, f"observer.fired.add(({key}, {case.number}))")
             # The values of the effect are computed too, because they can contain comparisons.
             effect_only = replace(case, explain=(), when=None)
-            self.bind(rule, effect_only, set(written_lets), depth + 1)
+            self.write_lets(rule, effect_only, set(written_lets), depth + 1)
             line(depth + 1, self.format_arguments(effect_only))
             line(depth + 1, "continue")
         return name
 
-    def bind(self, rule: CheckedRule, part: object, known: set[str], depth: int) -> None:
-        """Write the ``let`` values that a part of a rule needs. ``known`` has those already written, and is updated."""
+    def write_lets(self, rule: CheckedRule, part: object, written: set[str], depth: int) -> None:
+        """Write the ``let`` values that a part of a rule needs, unless they are in ``written``; add them there."""
         for let in used_lets(expressions(part, Term), rule.lets):
-            if let.slot not in known:
-                known.add(let.slot)
+            if let.slot not in written:
+                written.add(let.slot)
                 self.writer.line(depth, f"{let.slot} = {self.code.of(let.term)}")
 
 
@@ -120,9 +116,9 @@ class _ObservingWriter(FunctionWriter):
 class Observer:
     """What the rules did while requests were evaluated."""
 
-    judged: set[RuleKey] = field(default_factory=set)
+    evaluated: set[RuleKey] = field(default_factory=set)
     """The rules that were evaluated on at least one row: a combination of facts."""
-    spoke: set[tuple[RuleKey, int]] = field(default_factory=set)
+    fired: set[tuple[RuleKey, int]] = field(default_factory=set)
     """The cases that fired, by their rule and their number."""
     outcomes: set[tuple[Site, bool]] = field(default_factory=set)
     """The comparisons and tests, with each result that they had."""
@@ -135,11 +131,11 @@ class Observer:
         writer = _ObservingWriter(lowered.checker, question is not None and question.as_given)
         names_by_pass = []
         for number, plan in enumerate(lowered.plans):
-            names = [writer.write_probe(f"watch_{number}_{index}", rule) for index, rule in enumerate(plan.rules)]
+            names = [writer.write_probe(f"probe_{number}_{index}", rule) for index, rule in enumerate(plan.rules)]
             names_by_pass.append(names)
 
         source = compile(writer.functions(), "<rules>", "exec")
-        functions = {**NAMES, **writer.module.constants, _OBSERVER: self}
+        functions = {**NAMES, **writer.module.constants, "observer": self}
         exec(source, functions)  # noqa: S102 - the source is ours: slots, constants, operators
 
         passes = []
@@ -150,23 +146,23 @@ class Observer:
                 matcher=plain.matcher,
                 matches=plain.matches,
                 cases=plain.cases,
-                observers=[functions[name] for name in names],
+                probes=[functions[name] for name in names],
             )
             passes.append(with_probes)
         # No passes are cached: the observer must see every rule.
         return replace(compiled, cached_passes=(), cached_input="", passes=tuple(passes), unknowns=Unknowns())
 
-    def held(self, site: Site, held: bool) -> bool:
+    def record(self, site: Site, holds: bool) -> bool:
         """Record whether a comparison or test holds, and return it."""
-        self.outcomes.add((site, bool(held)))
-        return held
+        self.outcomes.add((site, bool(holds)))
+        return holds
 
 
 @dataclass(frozen=True)
 class ObservedPass(CompiledPass):
-    """A pass with the probes of its rules, which are in ``observers``."""
+    """A pass with the probes of its rules."""
 
-    observers: list[Callable[[Environment], None]]
+    probes: list[Callable[[Environment], None]]
 
     def prepared(self, present: Collection[str], tracing: bool) -> Callable[[Effects], None]:
         """Return the same function for all requests."""
@@ -176,7 +172,7 @@ class ObservedPass(CompiledPass):
     def run(self, effects: Effects) -> None:
         """Call the probes, then run the pass."""
         effects.environment.begin_pass()
-        for probe in self.observers:
+        for probe in self.probes:
             with suppress(UnreadableField):  # the pass itself reports that
                 probe(effects.environment)
         super().run(effects)
