@@ -13,7 +13,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from podlaw.audit.namespace_files import ObjectWriter
+from podlaw.audit.namespace_files import ObjectFiles
 from podlaw.cli.commands import audit
 from podlaw.fixing.files import WritableFiles
 from podlaw.repositories.inputs.settings import Settings
@@ -156,7 +156,7 @@ def test_a_signal_waits_until_fixes_are_saved(export, monkeypatch):
     ],
 )
 def test_a_lack_of_space_names_the_folder(podlaw, export, monkeypatch, code, ending):
-    monkeypatch.setattr(ObjectWriter, "flush", Mock(side_effect=OSError(code, "failed")))
+    monkeypatch.setattr(ObjectFiles, "flush", Mock(side_effect=OSError(code, "failed")))
     ran = podlaw("audit", "-f", export)
     assert ran.status == 2
     assert ran.err.endswith(ending.format(tempfile.gettempdir()))

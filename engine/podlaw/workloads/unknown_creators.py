@@ -16,7 +16,7 @@ MAY_CREATE_PODS: Final = (
 
 
 def note_unknown_creators(
-    documents: Documents, has_other_limits: Callable[[str], bool], others: Sequence[ClusterState] = ()
+    documents: Documents, has_other_limits: Callable[[str], bool] | None = None, others: Sequence[ClusterState] = ()
 ) -> None:
     """Move such objects from ``skipped`` to ``unchecked``.
 
@@ -33,7 +33,7 @@ def note_unknown_creators(
             return True
         if any(state.all_constraints_in(namespace) or state.missing_constraints_in(namespace) for state in states):
             return True
-        return has_other_limits(namespace)
+        return has_other_limits is not None and has_other_limits(namespace)
 
     known = set(documents.unchecked)
     notices = []

@@ -53,8 +53,8 @@ class Result(Record, frozen=True, eq=False):
 
     rows: Tally
     error: str = ""
-    quota_usage: tuple[str, ...] = ()
-    """What a Pod under quotas takes of them on each side, as JSON."""
+    quota_usages: str = ""
+    """What a Pod under quotas takes of them on each side, as a JSON list."""
 
 
 class Answers:
@@ -127,8 +127,8 @@ class Answers:
             rows[RowKind.IN_NAMESPACE, found.cluster, found.namespace, RUNNING] = 1
         if found.kind != POD or not change.new.quotas:
             return Result(rows)
-        usages = (read_quota_usage(answer.verdict or pb.Verdict()) for answer in self.question.answers_in(change))
-        return Result(rows, quota_usage=tuple(map(json.dumps, usages)))
+        usages = [read_quota_usage(answer.verdict or pb.Verdict()) for answer in self.question.answers_in(change)]
+        return Result(rows, quota_usages=json.dumps(usages))
 
     def _allow_for_resize(self, pod: Found, change: Change) -> Change:
         """Let a resized Pod keep its old defaults if it needs them: its replacement lacks the resized request."""

@@ -1,6 +1,7 @@
-"""Counts the existing Pods and the logged calls in a part of a file, and what cannot be read in it.
+"""Turns a part of a file into a tally of rows, such as ``{("answered", "Pod"): 3}``; see :mod:`.rows`.
 
-Manifests are left to :mod:`.namespaces`. :class:`.RowKind` says what each kind of row means.
+Each running Pod and each logged call in it is evaluated. A record that cannot be read, and a failure that the status of
+a Pod reports, become rows too. Manifests are left to :mod:`.namespaces`.
 """
 
 from collections import Counter
@@ -11,9 +12,9 @@ from typing import Any, Final
 from podlaw.audit.answers import Answers
 from podlaw.audit.decoding import decoded, items
 from podlaw.audit.files import Part, records_and_gaps
-from podlaw.audit.objects import Found, found, namespace_of
+from podlaw.audit.objects import Found, list_creations, namespace_of
 from podlaw.audit.question import Question
-from podlaw.audit.rows import RemarkRow, Row, RowKind, Tally, TroubledWorkload, error_row, in_cluster
+from podlaw.audit.rows import PodUnderQuota, RemarkRow, Row, RowKind, Tally, TroubledWorkload, error_row, in_cluster
 from podlaw.engine.cache import no_garbage
 from podlaw.engine.values.records import Record
 from podlaw.manifests.decoding.decoder import DuplicateKey, ManifestError
@@ -30,9 +31,9 @@ _BATCH: Final = 500
 
 
 class _Pending(Record, frozen=True):
-    """An object that still has to be evaluated, with the name and the place of the object that it was found in."""
+    """A Pod or claim to evaluate, with the name and the ``file:line`` of the Pod or logged call that leads to it."""
 
-    found: Found
+    creation: Found
     name: str
     place: str
 
@@ -49,24 +50,25 @@ def count(part: Part, answers: Answers) -> Tally:
 
 def _evaluate(objects: Sequence[_Pending], answers: Answers) -> Tally:
     tally: Tally = Counter()
-    results = answers.about([item.found for item in objects])
+    results = answers.about([item.creation for item in objects])
     for result, replicas in Counter(results).items():
         tally.update({row: amount * replicas for row, amount in result.rows.items()})
 
     # Replicas share a result, but these rows are about one object.
     for item, result in zip(objects, results, strict=True):
-        pod = item.found
+        pod = item.creation
         if result.error:
             tally[error_row(item.place, result.error, about=in_cluster(pod.workload, pod.cluster))] += 1
-        if result.quota_usage and not is_replaced_already(pod.value):
-            tally[RowKind.REPLACED, pod.cluster, pod.namespace, pod.workload, item.name, *result.quota_usage] += 1
+        if result.quota_usages and not is_replaced_already(pod.value):  # else its successor is counted instead
+            row = PodUnderQuota(pod.cluster, pod.namespace, pod.workload, item.name, result.quota_usages)
+            tally[RowKind.REPLACED, *row] += 1
     return tally
 
 
 def _read_part(part: Part, question: Question) -> Iterator[_Pending | Row]:
     """Yield the objects to evaluate, and the rows that need no evaluation."""
     for record in records_and_gaps(part):
-        if isinstance(record, Gap):
+        if isinstance(record, Gap):  # a decision log reports lost calls; the fields of a row are texts
             yield RowKind.GAP, str(record.count), str(record.total), record.server_id
             continue
 
@@ -86,7 +88,7 @@ def _read_part(part: Part, question: Question) -> Iterator[_Pending | Row]:
 def _read_object(value: Any, kind: str, place: str, cluster: str, question: Question) -> Iterator[_Pending | Row]:
     if is_existing_pod(value, kind) and not question.is_comparison:  # a status is the same on both sides
         yield from _status_rows(value, cluster, question.ignored)
-    for item in found(value, kind, place, cluster):
+    for item in list_creations(value, kind, place, cluster):
         if isinstance(item, Found):
             yield _Pending(item, text_at(value, "metadata", "name"), place)
         else:

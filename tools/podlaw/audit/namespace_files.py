@@ -38,7 +38,7 @@ class Entry(NamedTuple):
         return self.file, self.line, 0
 
 
-class ObjectWriter:
+class ObjectFiles:
     """Appends objects to one file in a folder for each key, in batches, and with only one file open at a time."""
 
     def __init__(self, folder: Path) -> None:

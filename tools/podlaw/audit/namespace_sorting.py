@@ -15,7 +15,7 @@ import re2
 
 from podlaw.audit.decoding import TOO_DEEP, objects_in
 from podlaw.audit.files import Part
-from podlaw.audit.namespace_files import Entry, ObjectWriter
+from podlaw.audit.namespace_files import Entry, ObjectFiles
 from podlaw.audit.objects import is_logged_call, namespace_of
 from podlaw.audit.question import NamespaceKey
 from podlaw.audit.rows import Tally, TroubledWorkload, error_row
@@ -41,7 +41,7 @@ class SortedObjects:
 
     def __init__(self, folder: Path, unit_files: Container[str]) -> None:
         """``unit_files`` are evaluated with their repository, so they give no namespace anything to evaluate."""
-        self.files = ObjectWriter(folder)
+        self.files = ObjectFiles(folder)
         self.namespaces: dict[NamespaceKey, None] = {}
         """Those that have objects to evaluate, in the order of the input."""
         self.errors: Tally = Counter()

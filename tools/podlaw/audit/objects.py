@@ -1,6 +1,6 @@
 """Finds what Kubernetes would create again for an existing Pod or a logged call.
 
-:func:`found` yields a :class:`Found` to evaluate, or a row that says why there is none:
+:func:`list_creations` yields a :class:`Found` to evaluate, or a row that says why there is none:
 
 - A running Pod gives the Pod that would replace it, without its node and its status.
 - A finished Pod gives a ``SKIPPED`` row.
@@ -53,7 +53,7 @@ class Found(NamedTuple):
         return Subject(self.kind, self.value, "", self.namespace)
 
 
-def found(value: Any, kind: str, place: str, cluster: str) -> Iterator[Found | Row]:
+def list_creations(value: Any, kind: str, place: str, cluster: str) -> Iterator[Found | Row]:
     """Yield what Kubernetes creates for an object of a kind."""
     if not isinstance(value, dict):
         yield error_row(place, "is not an object")

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field, fields, replace
 from pathlib import Path
 from typing import Any, Final
 
+from podlaw.audit.rows import PodUnderQuota
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.objects.kinds import kinds_of
@@ -66,8 +67,8 @@ class Question:
     """What the API server of each live cluster reports."""
     unapplied: Mapping[str, Sequence[MissingConstraints]] = field(default_factory=dict)
     """The constraints of each cluster that cannot be applied as they are written. They fail what they may reach."""
-    replaced: Mapping[NamespaceKey, list[tuple[str, ...]]] = field(default_factory=dict)
-    """For each running Pod under a quota: its workload, its name, and what its replacement takes on each side."""
+    replaced: Mapping[NamespaceKey, list[PodUnderQuota]] = field(default_factory=dict)
+    """The running Pods of each namespace with a quota, once all Pods are counted."""
 
     def __post_init__(self) -> None:
         """Load the rules; raise :class:`PolicyError` if they have errors."""

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator
 from typing import Final
 
-from podlaw.audit.namespace_files import ObjectWriter, read_objects
+from podlaw.audit.namespace_files import ObjectFiles, read_objects
 from podlaw.audit.namespace_sorting import TROUBLED
 from podlaw.audit.question import Question
 from podlaw.audit.rows import RemarkRow, ReportedText, Row, RowKind, TroubledWorkload, in_cluster
@@ -21,7 +21,7 @@ _MAX_PODS: Final = 20
 """How many of the newest troubled Pods of a workload are examined. A node under pressure can leave thousands."""
 
 
-def death_rows(question: Question, troubled: Collection[TroubledWorkload], files: ObjectWriter) -> Iterator[Row]:
+def death_rows(question: Question, troubled: Collection[TroubledWorkload], files: ObjectFiles) -> Iterator[Row]:
     """Yield a warning for each of the ``troubled`` workloads whose Pods have died.
 
     Whether that still matters depends on its other Pods, on its template and on events, which are in the ``files``.

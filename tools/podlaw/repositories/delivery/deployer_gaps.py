@@ -1,10 +1,9 @@
 """Notes a *gap* for each deployer that changes files of the checkout in a way that podlaw does not follow.
 
-A gap is a file that was not read as it is deployed. It *holds* the workloads, constraints and deployers that may
-therefore differ from what podlaw has read. These decide whether the run fails.
-
-Suppose that a HelmRelease in ``shop`` takes values from a ConfigMap. Its chart is rendered with all other values, so
-that a rejection shows, but no workload of that chart counts as admitted. The gap holds workloads in ``shop``.
+Suppose that a HelmRelease in ``shop`` takes values from a ConfigMap. It is the *deployer*, the folder of its chart is
+its *target*, and the rendering of that chart is a *content*. The rendering lacks those values, so its workloads were
+not read as they are deployed: each is ``Unread``. That has two effects. None of them counts as admitted any more,
+although a rejection still shows. And the gap *holds* workloads in ``shop``, which fails the run beside a LimitRange.
 """
 
 from collections import Counter
@@ -26,7 +25,7 @@ from podlaw.repositories.deployers.applied_settings import (
     may_change_amounts,
     release_settings,
 )
-from podlaw.repositories.deployers.gitops import Content, DeployedFolder, is_deployer
+from podlaw.repositories.deployers.gitops import Content, DeployedFolder, is_deployer, is_helm_release
 from podlaw.repositories.dividing.gaps import note_gap, withdraw_admission
 from podlaw.repositories.dividing.unread_objects import Role, Unread, role_of, scan_chart, scan_kustomizations
 from podlaw.repositories.inputs.files import is_within, real
@@ -57,12 +56,13 @@ class DeployerGaps:
         for deployer in self._deployers:
             unread: list[Unread] = []
             for target in deployer.targets:
-                affected = self._find_affected(target, deployer.subject.title)
+                affected = self._withdraw_affected(target, deployer.subject.title)
                 # A piped deployer, or one that names the upstream of a fork, withdraws admissions but fails no run.
                 if target.may_be_own_source and deployer.subject.file != STANDARD_INPUT:
                     unread += affected
-            if not is_deployer(deployer.subject) and not text_at(deployer.subject.value, "spec", "targetNamespace"):
-                unread = [item._replace(namespace=EVERYWHERE) for item in unread]  # a HelmRelease itself may be moved
+            if is_helm_release(deployer.subject) and not text_at(deployer.subject.value, "spec", "targetNamespace"):
+                # It installs into its own namespace, which whoever deploys the HelmRelease can change.
+                unread = [item._replace(namespace=EVERYWHERE) for item in unread]
             if unread:
                 self._note_gap(deployer, unread)
                 files.update(item.file for item in unread)
@@ -82,12 +82,12 @@ class DeployerGaps:
         unit.unchecked = [*(item for item in unit.unchecked if item is not old), new]
         note_gap(unit, new, unread, self._reader.settings, clusters=clusters)
 
-    def _find_affected(self, target: DeployedFolder, title: str) -> list[Unread]:
-        """Return the objects of a target that unapplied settings may change, and withdraw their admission."""
+    def _withdraw_affected(self, target: DeployedFolder, title: str) -> list[Unread]:
+        """Withdraw the admission of the objects of a target that unapplied settings may change, and return these."""
         contents = self._list_contents(target)
         settings = unapplied_settings(target, contents)
         lacks_values = any(content.is_chart and has_other_values(content.settings, target) for content in contents)
-        may_change_any_object = lacks_values or self._affect_all_objects(settings, target)
+        may_change_any_object = lacks_values or self._may_change_all_objects(settings, target)
         has_failed_build = target.build_path in self._reader.failed_builds
         if not (may_change_any_object or may_change_amounts(settings) or has_failed_build):
             return []
@@ -107,7 +107,7 @@ class DeployerGaps:
         moved = [item._replace(namespace=_move_namespace(item.namespace, target)) for item in unbuilt]
         return unread + self._follow_deployers(moved, title)
 
-    def _affect_all_objects(self, settings: list[str], target: DeployedFolder) -> bool:
+    def _may_change_all_objects(self, settings: list[str], target: DeployedFolder) -> bool:
         """Whether unapplied settings matter for each object of a target, and not only for what its patches select."""
         if may_change_amounts(set(settings) - {"patches", "kustomize.patches"}):
             return True
@@ -172,19 +172,19 @@ class DeployerGaps:
             withdraw_admission(content.unit, content.subjects, f"it is deployed through {title}, which is not checked")
         return unread
 
-    def place(self, found: Iterable[Unread], anchor: Path, namespace: str, title: str) -> list[Unread]:
-        """Return the objects of an unread file or folder, in each namespace that its deployers can give them.
+    def place(self, found: Iterable[Unread], gap_file: Path, default_namespace: str, title: str) -> list[Unread]:
+        """Return the objects of another kind of gap, such as a template, once for each namespace that they may be in.
 
-        ``anchor`` is the file that defines the gap, and ``namespace`` is for what gets none from anywhere.
+        These are the namespaces of all targets that may contain the gap, and the written one if none certainly does.
         """
-        is_deployed = any(_certainly_deploys(target, anchor) for target in self._targets)
+        is_deployed = any(_certainly_deploys(target, gap_file) for target in self._targets)
         placed = []
         for item in found:
             namespaces = set() if is_deployed else {item.namespace}
             for target in self._targets:
-                if any(is_within(file, self._possible_folders(target)) for file in (anchor, item.file)):
+                if any(is_within(file, self._possible_folders(target)) for file in (gap_file, item.file)):
                     namespaces.add(_move_namespace(item.namespace, target))
-            placed += [item._replace(namespace=name or namespace) for name in namespaces]
+            placed += [item._replace(namespace=name or default_namespace) for name in namespaces]
         return self._follow_deployers(placed, title)
 
 
