@@ -21,13 +21,14 @@ A comparison finds and reports the example as follows:
 4. ``_leave_unchecked`` and ``_without_fix`` remove from the answer what holds for only one tool.
 """
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from copy import deepcopy
 from dataclasses import replace
 from itertools import chain
 from typing import Final
 
+from podlaw.engine.values.grouping import grouped
 from podlaw.engine.verdict import Outcome
 from podlaw.manifests.json_path import Steps, path_text, steps_of
 from podlaw.manifests.problems.empty_amounts import (
@@ -228,10 +229,7 @@ def _key_of(subject: Subject, unit: str) -> ObjectKey:
 
 def _group_by_object(answers: Iterable[Answer]) -> dict[ObjectKey, list[Answer]]:
     """Return the answers about each object; the result has an empty list for any other key."""
-    groups = defaultdict(list)
-    for answer in answers:
-        groups[_key_of(answer.subject, answer.unit)].append(answer)
-    return groups
+    return grouped(answers, key=lambda answer: _key_of(answer.subject, answer.unit))
 
 
 def _evaluate_again(documents: Documents, evaluate: Evaluate) -> dict[ObjectKey, list[Answer]]:

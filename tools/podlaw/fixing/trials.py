@@ -1,12 +1,12 @@
 """Tries a group of proposals: writes them into a draft, and renders and evaluates the whole input with it."""
 
-from collections import defaultdict
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import cache, partial
 from pathlib import Path
 from typing import NamedTuple
 
+from podlaw.engine.values.grouping import grouped
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.guard import Objection
 from podlaw.fixing.proposals import Proposal, with_proposals
@@ -53,9 +53,8 @@ class TrialRunner:
         after = self._evaluate(draft)
         baseline = self._baseline(draft.watched)
 
-        effects_by_unit = defaultdict(list)
-        for effect in find_side_effects(baseline, after, partial(self._random_fields, draft.watched)):
-            effects_by_unit[effect.key.unit].append(effect)
+        effects = find_side_effects(baseline, after, partial(self._random_fields, draft.watched))
+        effects_by_unit = grouped(effects, key=lambda effect: effect.key.unit)
         return Trial(group, draft, baseline, after, effects_by_unit)
 
     def find_unwritable(self, base: Draft, group: Sequence[Proposal]) -> dict[Proposal, Objection]:

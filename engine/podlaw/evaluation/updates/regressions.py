@@ -10,12 +10,13 @@ Not every rule shows its numbers in the trace. Then any change that could make t
 regression; :mod:`podlaw.evaluation.updates.risky_changes` finds those.
 """
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from copy import deepcopy
 from typing import NamedTuple, Protocol
 
 from podlaw.engine.syntax.outline import Hazard
+from podlaw.engine.values.grouping import grouped
 from podlaw.evaluation.updates.changes import Change
 from podlaw.evaluation.updates.risky_changes import ObjectDiff, RiskyChanges
 from podlaw.evaluation.updates.violations import (
@@ -61,9 +62,7 @@ async def find_regressions(evaluation: Tracer, kind: str, before: Revision, afte
     diff = ObjectDiff(kind, before, after)
     risks_by_name = {name: RiskyChanges(diff, hazards) for name, hazards in hazards_by_name.items()}
 
-    old_violations = defaultdict(list)
-    for old in read_violations(old_traced.verdict, kind):
-        old_violations[old.identity].append(old)
+    old_violations = grouped(read_violations(old_traced.verdict, kind), key=lambda old: old.identity)
 
     regressions = []
     for new in read_violations(new_traced.verdict, kind):

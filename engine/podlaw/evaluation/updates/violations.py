@@ -5,13 +5,13 @@ with a higher limit. The trace of the verdict says which container it was, and w
 """
 
 import operator
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from fractions import Fraction
 from typing import Any, Final, NamedTuple
 
 from podlaw.engine.house_defaults import ASSUMED
+from podlaw.engine.values.grouping import grouped
 from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.manifests.units.subjects import LIMITING
 from podlaw.messages.responses.outcome import findings_of
@@ -65,9 +65,7 @@ def house_findings(verdict: pb.Verdict, kind: str, severity: pb.Severity = pb.SE
 
 def read_violations(verdict: pb.Verdict, kind: str) -> Iterator[Violation]:
     """Yield the violations in a verdict that has a trace."""
-    findings_by_case = defaultdict(list)
-    for finding in house_findings(verdict, kind):
-        findings_by_case[_case_of(finding.rule)].append(finding)
+    findings_by_case = grouped(house_findings(verdict, kind), key=lambda finding: _case_of(finding.rule))
 
     for firing in verdict.trace:
         if findings := findings_by_case.get(_case_of(firing.rule)):

@@ -1,7 +1,6 @@
 """Describes the failed cases of a replay: what differs, and how to replay each one alone."""
 
 import argparse
-from collections import defaultdict
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
@@ -11,6 +10,7 @@ from podlaw.cli.connecting import impersonation_flags
 from podlaw.cli.output.text import printable_json, quoted
 from podlaw.conformance.case_files.format import FACETS, Case
 from podlaw.conformance.replaying import CaseResult
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.objects.names import counted
 
@@ -23,9 +23,7 @@ _MAX_ANNOTATION_LENGTH: Final = 4000
 
 def failure_lines(failed: list[CaseResult], options: argparse.Namespace) -> Iterator[str]:
     """Yield the first failures. Most inputs are recorded for several versions, so equal failures are described once."""
-    equal_failures = defaultdict(list)
-    for outcome in failed:
-        equal_failures[encode(outcome.case.input), outcome.failure, *failure_details(outcome)].append(outcome)
+    equal_failures = grouped(failed, key=lambda one: (encode(one.case.input), one.failure, *failure_details(one)))
 
     shown = list(equal_failures.values())[: options.show]
     for first, *repeats in shown:

@@ -8,13 +8,14 @@ cause no build; see ``needless_patches``.
 If Kustomize cannot build a folder in this way, what podlaw has read stays, and the deployer is not checked.
 """
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Sequence
 from copy import replace
 from itertools import count
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.delivery.deployed import Deployed
 from podlaw.repositories.deployers.flux_overlays import describe_build
@@ -113,9 +114,7 @@ class FluxUnits:
         """Yield a plan for each build. It has the name of its folder, unless something else is read from there."""
         taken = {unit.name for unit in others.all}
         plain_folders = {above for item in self._planner.layout.plain_sources for above in real(item.label).parents}
-        by_folder = defaultdict(list)
-        for build in builds:
-            by_folder[build.job.folder].append(build)
+        by_folder = grouped(builds, key=lambda build: build.job.folder)
 
         for folder, group in by_folder.items():
             is_alone = len(group) == 1 and folder not in plain_folders

@@ -26,6 +26,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.reach.folder_names import FOR_ALL, split_path
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import is_surrounding
@@ -144,9 +145,7 @@ def _serves_others(subject: Subject) -> bool:
 
 def _find_foreign_paths(index: NamespacePaths) -> Iterator[tuple[Documents, set[str]]]:
     """Yield each unit of a namespace with the paths of the constraints that are foreign to it."""
-    workloads_by_unit: dict[str, list[Workload]] = defaultdict(list)
-    for workload in index.workloads:
-        workloads_by_unit[workload.unit.name].append(workload)
+    workloads_by_unit = grouped(index.workloads, key=lambda workload: workload.unit.name)
     groups_by_unit = _group_variants(index.workloads)
 
     for workloads in workloads_by_unit.values():
