@@ -65,8 +65,8 @@ class Call(msgspec.Struct):
     unknown_fields: Sequence[Misspelling] = ()
     unread: UnreadInput | None = None
 
-    # Set only while the rules run, so an answer from the cache has none of them:
     run_rules: RunRules | None = None
     """Runs the rules for a variant of this call, such as one with another version of the kubelet."""
+    # Set only while the rules run, so an answer from the cache has neither:
     admission: Admission | None = None
     placed: PlacedPod | None = None

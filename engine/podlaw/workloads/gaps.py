@@ -22,6 +22,8 @@ from podlaw.manifests.units.contents import Documents
 def mark_gaps(documents: Documents, has_house_rules: Callable[[], bool]) -> list[Notice]:
     """Return ``documents.unchecked`` with the gaps marked that fail. Each says how podlaw.yaml can accept it."""
     gaps = [notice.gap for notice in documents.unchecked if notice.gap]
+    if not gaps:
+        return documents.unchecked
     # The namespaces that constraints and workloads can be in, including those inside gaps.
     constrained = set(documents.units[0].constrained_namespaces).union(*(gap.constraints for gap in gaps))
     for unit in documents.units:  # a cluster or an audit may have added constraints to those of the files
@@ -42,7 +44,7 @@ def mark_gaps(documents: Documents, has_house_rules: Callable[[], bool]) -> list
 
 
 def _as_failure(notice: Notice, failing: Sequence[Notice]) -> Notice:
-    """Mark a gap as failing. Its advice is one line for podlaw.yaml that accepts all ``failing`` gaps by name."""
+    """Mark a gap as failing. Its advice is one line for podlaw.yaml that settles all ``failing`` gaps."""
     if notice.gap is None or notice.fails:
         return notice
     setting = notice.gap.setting

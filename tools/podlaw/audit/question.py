@@ -67,7 +67,7 @@ class Question:
     """What the API server of each live cluster reports."""
     unapplied: Mapping[str, Sequence[MissingConstraints]] = field(default_factory=dict)
     """The constraints of each cluster that cannot be applied as they are written. They fail what they may reach."""
-    replaced: Mapping[NamespaceKey, list[PodUnderQuota]] = field(default_factory=dict)
+    pods_under_quotas: Mapping[NamespaceKey, list[PodUnderQuota]] = field(default_factory=dict)
     """The running Pods of each namespace with a quota, once all Pods are counted."""
 
     def __post_init__(self) -> None:

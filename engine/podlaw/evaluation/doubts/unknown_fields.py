@@ -14,7 +14,7 @@ import msgspec
 from podlaw.engine import Request
 from podlaw.engine.syntax.api_fields import field_tree, fields_of
 from podlaw.engine.syntax.types import innermost
-from podlaw.evaluation.doubts.unread_input import doubt_assurances
+from podlaw.evaluation.doubts.unread_input import doubt_fit_and_safety
 from podlaw.evaluation.doubts.withdrawal import Claim, Doubt
 from podlaw.evaluation.state import Call
 from podlaw.manifests.json_path import at, path_text
@@ -33,7 +33,7 @@ _pods_seen = count()
 
 
 def list_unknown_fields(request: Request) -> list[Misspelling]:
-    """Return the fields of the Pod that Kubernetes does not have; none for a single question."""
+    """Return the fields of the Pod that Kubernetes does not have. A request with a ``question`` is not searched."""
     pod = request.inputs.get("pod")
     if pod is None or request.question or _passes_quick_check(pod):
         return []
@@ -41,9 +41,10 @@ def list_unknown_fields(request: Request) -> list[Misspelling]:
 
 
 def check_pod(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
-    """Yield a warning for each unknown field that no rule has reported, and a doubt for each that can hide amounts."""
-    if call.unread and call.unread.field:  # it is in snake case, so `unread_input` has doubted the admission already
-        yield doubt_assurances(call.unread.field)
+    """Warn about each unknown field. If it can hide amounts, also doubt the admission, and the answers about a node."""
+    # A Pod in snake case has many unknown fields. Its admission is in doubt already, so only the node is left.
+    if call.unread and call.unread.field:
+        yield doubt_fit_and_safety(call.unread.field)
         return
     pod: Any = call.request.inputs.get("pod")
     for number, unknown in enumerate(call.unknown_fields, 1):
@@ -60,7 +61,9 @@ def check_pod(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
             explanation = {"at": path, "more": {CAUSE: reported[0] if reported else unknown.name}}
             text = f"requests or limits may be hidden in the {unknown.text}"
             yield Doubt(warning_message(NOT_CHECKED, text, root="pod", explanation=explanation), Claim.ADMISSION)
-            yield Doubt(pb.Finding(field=f"pod.{path}", summary="is an unknown field: correct it"), Claim.ASSURANCES)
+            yield Doubt(
+                pb.Finding(field=f"pod.{path}", summary="is an unknown field: correct it"), Claim.FIT_AND_SAFETY
+            )
 
 
 def _passes_quick_check(pod: Any) -> bool:
@@ -81,5 +84,6 @@ def _build_struct(api_type: str) -> Any:
     for name, field in fields_of(api_type).items():
         inner = innermost(field.type).name
         struct = _build_struct(inner) if fields_of(inner) else None
-        members.append((name, struct | list[struct] | None if struct else Any, None))  # type: ignore[valid-type]
+        annotation = struct | list[struct] | None if struct else Any  # type: ignore[valid-type]
+        members.append((name, annotation, None))  # each field is optional
     return msgspec.defstruct(api_type, members, forbid_unknown_fields=True, gc=False)

@@ -93,7 +93,7 @@ def check_node_state(call: Call, response: pb.EvaluateResponse) -> Iterator[Doub
     inputs = call.request.inputs
     in_snake_case = snake_case_on_node(inputs, call.policy) if "nodePods" in inputs else None
     if in_snake_case:
-        yield doubt_assurances(in_snake_case)
+        yield doubt_fit_and_safety(in_snake_case)
         yield from _show_in_each_part(_build_warning(in_snake_case), response)
 
     config = inputs.get("kubeletConfig")
@@ -107,9 +107,9 @@ def check_node_state(call: Call, response: pb.EvaluateResponse) -> Iterator[Doub
         yield from _show_in_each_part(note, response)
 
 
-def doubt_assurances(unread: UnreadField) -> Doubt:
+def doubt_fit_and_safety(unread: UnreadField) -> Doubt:
     """Return the doubt that any Pod fits or escapes eviction, because the rules overlook a field."""
-    return Doubt(pb.Finding(field=proto_path(unread.path), summary=unread.reason), Claim.ASSURANCES)
+    return Doubt(pb.Finding(field=proto_path(unread.path), summary=unread.reason), Claim.FIT_AND_SAFETY)
 
 
 def _build_warning(unread: UnreadField) -> pb.Finding:

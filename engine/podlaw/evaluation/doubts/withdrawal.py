@@ -27,7 +27,7 @@ class Claim(Enum):
     """That the object is admitted, or that it is rejected."""
     AMOUNTS = auto()
     """The decision, and all else that follows from the amounts: the orders, and the verdicts after a fix."""
-    ASSURANCES = auto()
+    FIT_AND_SAFETY = auto()
     """That any Pod fits, or is not evicted. The finding's field and summary say what is ``unknown``."""
     THRESHOLD = auto()
     """One usage threshold. The finding's summary becomes its ``reason``."""
@@ -66,9 +66,9 @@ def _withdraw_claims(doubts: Sequence[Doubt], response: pb.EvaluateResponse, pol
             case Claim.DECISION | Claim.AMOUNTS:
                 withdraw_decision(response, with_amounts=doubt.withdraws is Claim.AMOUNTS)
                 _show(doubt, response.verdict)
-            case Claim.ASSURANCES:
+            case Claim.FIT_AND_SAFETY:
                 for pod in (response.verdict.on_node, *response.node_report.pods):
-                    _withdraw_assurances(pod, doubt.finding.field, doubt.finding.summary)
+                    _withdraw_fit_and_safety(pod, doubt.finding.field, doubt.finding.summary)
             case Claim.NODE_FINDINGS:
                 _withdraw_node_findings(response, doubt.finding.name)
             case Claim.THRESHOLD | Claim.NOTHING:
@@ -141,7 +141,7 @@ def fit_in_doubt(fits: pb.Decision) -> pb.Decision:
     return pb.DECISION_UNKNOWN if fits == pb.DECISION_YES else fits
 
 
-def _withdraw_assurances(pod: pb.PodOnNode, path: str, reason: str) -> None:
+def _withdraw_fit_and_safety(pod: pb.PodOnNode, path: str, reason: str) -> None:
     """Turn "fits" and "is not evicted" into "unknown", because the unread input at ``path`` could change them."""
     fits = fit_in_doubt(pod.fit.fits)
     if fits != pod.fit.fits:

@@ -35,25 +35,25 @@ _MISSING_INPUTS: Final = "missingInputs"
 def check_as_new(call: Call, minor: str) -> tuple[list[pb.Finding], list[pb.Finding]]:
     """Return what rejects an update or leaves it unchecked, and the warnings. Kubernetes ``minor`` has admitted it."""
     update = _copy_without(call.message, (*_BEYOND_DECISION, "control_plane"))
-    update.kubernetes, update.check_as_new = minor, False
+    update.kubernetes, update.check_as_new = minor, False  # else each evaluation would come back here
     check = _RequestCheck(update, call)
 
     old, new = read(update.old_object, "old_object", check.kind, []), check.apply_update()
     if update.subresource == "status" and _labels_and_annotations(old) == _labels_and_annotations(new):
         return [], []  # only the status changes, which a new object does not have
 
-    after = _run(check.evaluate_as_stored(new))
-    result = _run(check.check_update(old, after))
-    warnings = _run(check.find_current(check.select_warnings, old, after))
-    if result.regressions:
-        return [regression.finding for regression in result.regressions], warnings
-    if result.undecided:
-        return [_mark_not_checked(finding) for finding in result.undecided], warnings
-    return _find_doubts(after, check.kind, call), warnings
+    evaluated_new = _run(check.evaluate_as_stored(new))
+    regressions, undecided_checks, _ = _run(check.check_update(old, evaluated_new))
+    warnings = _run(check.find_current(check.select_warnings, old, evaluated_new))
+    if regressions:
+        return [regression.finding for regression in regressions], warnings
+    if undecided_checks:
+        return [_mark_not_checked(finding) for finding in undecided_checks], warnings
+    return _find_doubts(evaluated_new, check.kind, call), warnings
 
 
 class _RequestCheck(HouseCheck):
-    """Evaluates the old and the new object with the other inputs of their update. It is its own ``Tracer``, too."""
+    """Implements the hooks of ``HouseCheck`` and ``Tracer``: each evaluation gets the other inputs of the update."""
 
     def __init__(self, update: pb.EvaluateRequest, call: Call) -> None:
         self._field = next(field for field in OBJECTS if update.HasField(field))
@@ -95,7 +95,7 @@ class _RequestCheck(HouseCheck):
 
     async def _ask_about_defaults(self, pod: Any, question: str) -> pb.Verdict | None:
         update = self._update
-        if not update.limit_ranges:  # then no amount counts as a default; the question itself reads only the Pod
+        if not update.limit_ranges:  # without a LimitRange, no amount of the Pod counts as a default
             return None
         sent = encode_like(update.pod, pod)
         request = pb.EvaluateRequest(pod=sent, question=question, kubernetes=update.kubernetes, time=update.time)
@@ -118,13 +118,13 @@ def _find_doubts(after: Revision, kind: str, call: Call) -> list[pb.Finding]:
 
 
 def _mark_not_checked(finding: pb.Finding) -> pb.Finding:
-    """Rename a finding so that it decides the outcome. In the verdict on a rejected object, it has a weaker name."""
+    """Give a finding the one name that makes the outcome "not checked"; the rules use another if they also reject."""
     finding.name = NOT_CHECKED
     return finding
 
 
 def _casts_doubt_on_update(finding: pb.Finding) -> bool:
-    # What a cluster could do to a new object, such as injecting a sidecar, does not concern an update.
+    # A finding with a cause stands for a warning about new objects, such as an injected sidecar. An update gets none.
     if CAUSE in finding.explanation.more or is_about_unreadable_field(finding):
         return False
     return finding.name in (NOT_CHECKED, LOST_FIELD)

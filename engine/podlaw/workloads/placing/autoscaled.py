@@ -1,4 +1,7 @@
-"""Raises the replicas of a workload to its autoscaler's minimum, which the rules about namespaces know."""
+"""Raises the replicas of a workload to its autoscaler's minimum, so that all of them are placed on nodes.
+
+The rules about namespaces read that minimum, as the ``pods`` that a workload needs ``atRest``. So they are asked here.
+"""
 
 from collections import defaultdict
 from dataclasses import replace
@@ -25,20 +28,20 @@ class Autoscalers:
                 self._by_target[item.namespace, name].append(namespace_object(item.kind, item.value))
 
     def scale(self, answer: Answer) -> Answer:
-        """Return the answer about a Pod template, with as many replicas as its workload has at rest."""
+        """Return the answer with at least the minimum of replicas. A workload with several templates is left alone."""
         subject, owner = answer.subject, answer.subject.owner
         autoscalers = self._by_target.get((subject.namespace, owner.name)) if owner else None
         if not autoscalers or owner is None or owner.group or answer.verdict is None:
             return answer
         workload = namespace_object(owner.kind, owner.manifest, [evaluated_template(subject, answer.verdict)])
         objects = [workload, *autoscalers]
+        request = namespace_request(ClusterState(), subject.namespace, objects, answer.verdict.kubernetes)  # no quotas
         try:
-            request = namespace_request(ClusterState(), subject.namespace, objects, answer.verdict.kubernetes)
             needs = read_conclusion(self._ask(request).verdict, NEEDS, [])
         except RefusedQuestion:  # the check of the namespace reports the malformed object
             return answer
 
-        at_rest = [int(parse(need["atRest"]).exact) for need in needs if need["resource"] == PODS]
-        wanted = max([owner.wanted, *at_rest])
+        minimums = [int(parse(need["atRest"]).exact) for need in needs if need["resource"] == PODS]
+        wanted = max([owner.wanted, *minimums])
         missing = owner.missing if owner.active is None else max(wanted - owner.active, 0)
         return replace(answer, subject=replace(subject, owner=replace(owner, wanted=wanted, missing=missing)))

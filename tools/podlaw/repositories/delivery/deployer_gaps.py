@@ -1,9 +1,9 @@
 """Notes a *gap* for each deployer that changes files of the checkout in a way that podlaw does not follow.
 
-Suppose that a HelmRelease in ``shop`` takes values from a ConfigMap. It is the *deployer*, the folder of its chart is
-its *target*, and the rendering of that chart is a *content*. The rendering lacks those values, so its workloads were
-not read as they are deployed: each is ``Unread``. That has two effects. None of them counts as admitted any more,
-although a rejection still shows. And the gap *holds* workloads in ``shop``, which fails the run beside a LimitRange.
+Suppose that a HelmRelease with the ``targetNamespace`` shop takes values from a ConfigMap. Here, it counts as a
+*deployer*. Its chart is its *target*, and the rendering is a *content*. That rendering lacks those values, so its
+workloads were not read as they are deployed: each is ``Unread``. None of them counts as admitted any more, although a
+rejection still shows. And they are noted with the gap, which fails the run if shop has a LimitRange.
 """
 
 from collections import Counter
@@ -33,7 +33,7 @@ from podlaw.repositories.inputs.sources import STANDARD_INPUT
 
 
 class DeployerGaps:
-    """Finds what gaps hold, and keeps those workloads from counting as admitted. A ``title`` names a gap."""
+    """Finds the unread objects of each gap, and withdraws their admission. A ``title`` names a gap in messages."""
 
     def __init__(self, deployed: Deployed) -> None:
         self._deployed = deployed
@@ -51,7 +51,7 @@ class DeployerGaps:
         self._targets = list(dict.fromkeys(target for deployer in self._deployers for target in deployer.targets))
 
     def note_all(self) -> set[Path]:
-        """Note the gaps of all deployers, and withdraw admissions. Return the files of the objects that gaps hold."""
+        """Note the gaps of all deployers, and withdraw admissions. Return the files of the unread objects."""
         files: set[Path] = set()
         for deployer in self._deployers:
             unread: list[Unread] = []
@@ -148,7 +148,7 @@ class DeployerGaps:
         return contents
 
     def _follow_deployers(self, found: Sequence[Unread], title: str) -> list[Unread]:
-        """Return the objects of a gap, with all that the deployers among them deploy from this checkout."""
+        """Add to the objects of a gap what the deployers among them deploy, and withdraw the admission of that."""
         unread = [item for item in found if item.deployer is None]
         waiting = [item.deployer for item in found if item.deployer is not None]
         reached: list[Content] = []
@@ -175,12 +175,12 @@ class DeployerGaps:
     def place(self, found: Iterable[Unread], gap_file: Path, default_namespace: str, title: str) -> list[Unread]:
         """Return the objects of another kind of gap, such as a template, once for each namespace that they may be in.
 
-        These are the namespaces of all targets that may contain the gap, and the written one if none certainly does.
+        A namespace of "" means that none is written, and ``EVERYWHERE`` that a deployer may choose any.
         """
         is_deployed = any(_certainly_deploys(target, gap_file) for target in self._targets)
         placed = []
         for item in found:
-            namespaces = set() if is_deployed else {item.namespace}
+            namespaces = set() if is_deployed else {item.namespace}  # without a deployer, it stays where it is written
             for target in self._targets:
                 if any(is_within(file, self._possible_folders(target)) for file in (gap_file, item.file)):
                     namespaces.add(_move_namespace(item.namespace, target))

@@ -1,1 +1,1 @@
-"""Reads what the objects of Flux and Argo CD say about the folders that they deploy. Start at :mod:`.gitops`."""
+"""Reads what the objects of Flux and Argo CD say about the folders that they deploy. Start at :mod:`.targets`."""

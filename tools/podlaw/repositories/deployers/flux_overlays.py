@@ -26,7 +26,7 @@ class Variables(NamedTuple):
 
     values: Mapping[str, str]
     are_all: bool = False
-    """Whether Flux has only these variables, so that it gives any other its default."""
+    """Whether Flux substitutes, and has only these variables, so that it gives any other its default."""
 
     def substitute(self, text: str) -> str:
         """Replace variables as Flux does (``SubstituteVariables``). Those without a known value stay."""
