@@ -14,9 +14,10 @@ pytestmark = pytest.mark.wheel
 
 def replay(programs, folder, *options, file="statements.jsonl"):
     """Replay one file of the installed cases, or all of them."""
-    count = sum(len(each.read_bytes().splitlines()) for each in CASES.glob(file or "*.jsonl"))
+    cases = [line for each in CASES.glob(file or "*.jsonl") for line in each.read_bytes().splitlines()]
+    unchecked = sum(b'"may-be-unchecked"' in case for case in cases)
     output = run(folder, programs / "podlaw", "cases", "replay", f"shipped/{file}" if file else "shipped", *options)
-    assert output.endswith(f"{count} passed, 0 failed\n")
+    assert output.endswith(f"{len(cases)} passed, 0 failed" + (f"; {unchecked} not checked\n" if unchecked else "\n"))
 
 
 def test_every_installation_has_cases(installed, tmp_path):
