@@ -8,7 +8,7 @@ Unlike kubectl, podlaw takes no token for the cluster on the command line, and f
 import json
 import re
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from dataclasses import replace
 from http import HTTPStatus
 from time import sleep
@@ -198,14 +198,12 @@ class Connection(Record, frozen=True):
             if response.status != HTTPStatus.OK:
                 answer = _decode_answer(response.read())
                 self._fail(response.status, answer, resource.plural, _rbac_rule(resource, "watch"))
-            try:
+            with closing(response.response):
                 for line in response.response:
                     event = json.loads(split_deep(line, _MAX_LEVELS)[0])
                     if event["type"] == "ERROR":
                         self._fail(event["object"].get("code", 0), event["object"], resource.plural, "")
                     yield event
-            finally:
-                response.response.close()
 
     def send(self, method: str, path: str, query: Mapping[str, str | int], body: Any = None) -> tuple[int, bytes]:
         """Return the status and the body of the answer to a request."""
