@@ -36,6 +36,7 @@ from podlaw.diagnosis.room import is_of_daemon_set
 from podlaw.diagnosis.symptoms import Symptom, container_statuses, has_succeeded, is_scaled_to_zero, rejection_time
 from podlaw.diagnosis.trials import PodSource, WorkloadTrials, top_object_of
 from podlaw.engine import RequestError
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.json_path import at, changed, text_at
 from podlaw.manifests.objects.kinds import Kinds
 from podlaw.manifests.objects.pod_groups import condition, is_active
@@ -276,9 +277,7 @@ def _planned_for_other_containers(kill: Symptom, explained: Sequence[Symptom]) -
 
 def _split_by_revision(group: Symptom) -> list[list[Symptom]]:
     """Separate deaths whose Pods come from different versions of a template."""
-    by_revision: dict[tuple[str, str], list[Symptom]] = {}
-    for death in group.alike or (group,):
-        by_revision.setdefault(revision_of(death.value), []).append(death)
+    by_revision = grouped(group.alike or (group,), lambda death: revision_of(death.value))
     return list(by_revision.values())
 
 

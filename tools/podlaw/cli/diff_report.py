@@ -21,6 +21,7 @@ from podlaw.cli.output.unchecked import notice_lines
 from podlaw.conformance.case_files.log_lines import describe_missing
 from podlaw.conformance.comparison import Difference as NodeDifference
 from podlaw.engine import Request
+from podlaw.engine.values.grouping import grouped
 from podlaw.engine.values.records import Record
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.objects.names import counted
@@ -108,10 +109,7 @@ def _closing_lines(diff: Report, style: Style) -> Iterator[str]:
 
 def _change_blocks(changes: Sequence[RuleChange], style: Style) -> list[list[str]]:
     """Return the name and place of each change, and the lines that differ. Equal edits share one block."""
-    equal_edits = defaultdict(list)
-    for change in changes:
-        edit = tuple(_differing_lines(change))
-        equal_edits[edit or change.name, change.remark].append(change)
+    equal_edits = grouped(changes, lambda change: (tuple(_differing_lines(change)) or change.name, change.remark))
 
     blocks = []
     for group in equal_edits.values():
@@ -163,9 +161,7 @@ def _node_blocks(entries: Iterable[tuple[str, Sequence[NodeDifference]]], style:
     for title, changes in entries:
         for change in changes:
             titles_by_change[change][title] = None
-    changes_by_titles = defaultdict(list)
-    for change, titles in titles_by_change.items():
-        changes_by_titles[tuple(titles)].append(change)
+    changes_by_titles = grouped(titles_by_change, lambda change: tuple(titles_by_change[change]))
 
     ordered = sorted(changes_by_titles, key=lambda titles: not _changes_eviction(changes_by_titles[titles]))
     blocks = []

@@ -22,6 +22,7 @@ from podlaw.analysis.fixes.rejections import Rejection
 from podlaw.analysis.fixes.shares import divide_total
 from podlaw.analysis.fixes.trials import Trials
 from podlaw.engine.values.functions import quantity_of
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.json_path import at
 
 MAX_HOLDERS: Final = 8
@@ -104,9 +105,7 @@ class _Proposer:
         self._explanations = explanations
         """That of the rejection, and those that the rules derive from it, such as the request that meets a ratio."""
         self._values_of_other_objects = trials.values_of_other_objects.get(resource, [])
-        self._by_holder: dict[Holder, list[AmountPath]] = {}
-        for amount in effective:
-            self._by_holder.setdefault(amount.holder, []).append(amount)
+        self._by_holder = grouped(effective, lambda amount: amount.holder)
 
     def propose(self) -> Iterator[AmountValues]:
         """Yield changes of a single amount, of a request and its limit, or of all."""

@@ -7,6 +7,7 @@ from podlaw.engine.syntax.expression_tree import list_nodes
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.outline import PolicyFile
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet, definitions_in, list_variables
+from podlaw.engine.values.grouping import grouped
 
 NODE_INPUTS: Final = frozenset(("node", "nodePods"))
 CANNOT_REJECT: Final = "a rule about a node can only warn, not reject"
@@ -20,9 +21,7 @@ def is_about_node(rule: Rule, policy: PolicyFile, rule_sets: Iterable[RuleSet]) 
     if not any(NODE_INPUTS.intersection(question.needs) for question in policy.questions):
         return False  # an independent policy, in which `node` is an input like any other
 
-    definitions: dict[str, list[Definition]] = {}
-    for definition in definitions_in(rule_sets):
-        definitions.setdefault(_spell_use(definition), []).append(definition)
+    definitions = grouped(definitions_in(rule_sets), _spell_use)
 
     def list_uses(use: str) -> set[str]:
         return {inner for definition in definitions.get(use, ()) for inner in _find_uses(definition)}

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 
+from podlaw.engine.values.grouping import grouped
 from podlaw.engine.values.own_names import as_written
 from podlaw.engine.verdict import Finding
 
@@ -20,9 +21,7 @@ def list_messages(rejections: Sequence[Finding], expected: Collection[str] = ())
 
 def describe_rejections(rejections: Sequence[Finding]) -> str:
     """Name each rule that rejected, with its messages."""
-    by_rule: dict[str, list[Finding]] = {}
-    for rejection in rejections:
-        by_rule.setdefault(as_written(rejection.name), []).append(rejection)
+    by_rule = grouped(rejections, lambda rejection: as_written(rejection.name))
     return "; ".join(f"rejected by {rule}: {quote_all(list_messages(found))}" for rule, found in by_rule.items())
 
 

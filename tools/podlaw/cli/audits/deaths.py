@@ -1,6 +1,5 @@
 """Finds the evictions and killed containers of an audit, with the code that `evaluate` uses."""
 
-from collections import defaultdict
 from collections.abc import Collection, Iterator
 from typing import Final
 
@@ -11,6 +10,7 @@ from podlaw.audit.rows import RemarkRow, ReportedText, Row, RowKind, TroubledWor
 from podlaw.diagnosis.inventory import created_at
 from podlaw.diagnosis.saved import with_deaths
 from podlaw.diagnosis.saved_workloads import SavedWorkloads
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.objects.stored_pods import reports_trouble
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject
@@ -50,9 +50,8 @@ def death_rows(question: Question, troubled: Collection[TroubledWorkload], files
 
 def _find_troubled_pods(documents: Documents, workloads: SavedWorkloads) -> Iterator[Subject]:
     """Yield the Pods of each workload that report trouble, the newest first."""
-    by_workload = defaultdict(list)
-    for subject in documents.subjects:
-        if subject.kind == POD and subject.owner is None and reports_trouble(subject.value):
-            by_workload[workloads.workload_of(subject.value)].append(subject)
+    all_pods = [subject for subject in documents.subjects if subject.kind == POD and subject.owner is None]
+    troubled = [pod for pod in all_pods if reports_trouble(pod.value)]
+    by_workload = grouped(troubled, lambda pod: workloads.workload_of(pod.value))
     for pods in by_workload.values():
         yield from sorted(pods, key=lambda pod: (created_at(pod.value), pod.name), reverse=True)[:_MAX_PODS]

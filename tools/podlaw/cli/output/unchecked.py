@@ -11,6 +11,7 @@ from typing import Final
 from podlaw.cli.output.blocks import Block, Section, and_more, fitted
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.problems.notices import UNUSED_CONSTRAINTS, Notice
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMITING, QUOTA
@@ -78,9 +79,7 @@ def notice_lines(sign: str, notices: Iterable[Notice], style: Style, detail: int
 
 def notice_section(sign: str, notices: Iterable[Notice], style: Style, detail: int) -> Section:
     """Return one entry for all notices with the same text. Without ``detail``, it names only the first object."""
-    groups: dict[str, list[Notice]] = {}
-    for notice in notices:
-        groups.setdefault(notice.text, []).append(notice)
+    groups = grouped(notices, lambda notice: notice.text)
 
     blocks = [Block(_group_lines(sign, group, style, detail), _count_objects(group)) for group in groups.values()]
     return Section(blocks, _MAX_GROUPS)
