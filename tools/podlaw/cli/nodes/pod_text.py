@@ -10,6 +10,7 @@ from podlaw.cli.nodes.outcomes import TIE_NOTE, RankedPod, order_of, outcome
 from podlaw.cli.nodes.text import Row, pod_name, size, table
 from podlaw.cli.output.short_sizes import is_in_bytes, short_list, short_size
 from podlaw.cli.output.style import Style
+from podlaw.engine.values.grouping import grouped
 from podlaw.v1 import policy_pb2 as pb
 
 _OPTIONAL_FILES: Final = {
@@ -75,10 +76,8 @@ def rank_table(pods: Sequence[pb.PodOnNode], signals: Sequence[str], style: Styl
         return
 
     orders = {signal: order_of(pods, signal) for signal in signals}
-    signals_by_column: dict[Row, list[str]] = {}
-    for signal, order in orders.items():
-        if order:
-            signals_by_column.setdefault(_rank_column(order, pods), []).append(signal)
+    ranked_signals = (signal for signal, order in orders.items() if order)
+    signals_by_column = grouped(ranked_signals, key=lambda signal: _rank_column(orders[signal], pods))
 
     marks = [f"[{number + 1}]" for number in range(len(signals_by_column))]
     rows = zip(map(pod_name, pods), *signals_by_column, strict=True)

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from podlaw.cli.output.blocks import and_more
 from podlaw.cli.output.style import Style
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.units.subjects import LIMITING
 from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.workloads.answer import Answer
@@ -61,18 +62,14 @@ def split_rejections(rejected: Sequence[Answer]) -> tuple[list[Answer], list[Ans
     constraints = [answer for answer in rejected if answer.subject.kind in LIMITING]
     misnamed_by_place = {constraint.subject.place: misnamed_resources(constraint) for constraint in constraints}
 
-    with_own_cause = []
-    affected = []
-    for answer in rejected:
-        if answer.subject.kind not in LIMITING and _suffers_from_typo(answer, misnamed_by_place):
-            affected.append(answer)
-        else:
-            with_own_cause.append(answer)
-    return with_own_cause, affected
+    by_typo = grouped(rejected, key=lambda answer: _suffers_from_typo(answer, misnamed_by_place))
+    return by_typo[False], by_typo[True]
 
 
 def _suffers_from_typo(answer: Answer, misnamed_by_place: dict[str, set[str]]) -> bool:
     """Whether a rejection may come from a LimitRange with a typo in the name of a resource or of a field."""
+    if answer.subject.kind in LIMITING:
+        return False
     invalid_resources = {
         name for constraint in answer.limit_ranges for name in misnamed_by_place.get(constraint.place, ())
     }

@@ -6,6 +6,7 @@ from typing import Final
 from podlaw.cli.output.admission_steps import plain_lines, section
 from podlaw.cli.output.short_sizes import short_list, short_size
 from podlaw.cli.output.style import Style
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.json_path import at
 from podlaw.manifests.units.subjects import POD, Subject, container_names
 from podlaw.messages.requests.request_builder import request_with
@@ -72,14 +73,11 @@ def _budget_lines(verdict: pb.Verdict, style: Style) -> Iterator[str]:
 
 def _use_lines(storage: pb.LocalStorage, style: Style, *, is_counted: bool) -> Iterator[str]:
     """Yield the parts of a Pod that count against its budget, or those that do not, grouped by the reason."""
-    parts_by_reason: dict[str, list[str]] = {}
-    for use in storage.uses:
-        if use.is_counted == is_counted:
-            parts_by_reason.setdefault(use.reason, []).append(use.part)
+    by_reason = grouped((use for use in storage.uses if use.is_counted == is_counted), key=lambda use: use.reason)
 
     verb = "counts" if is_counted else "does not count"
-    for reason, parts in parts_by_reason.items():
-        yield from style.paragraph(f"{verb}: {', '.join(parts)} ({reason})", 4, 2)
+    for reason, uses in by_reason.items():
+        yield from style.paragraph(f"{verb}: {', '.join(use.part for use in uses)} ({reason})", 4, 2)
 
 
 def default_lines(answer: Answer, verdict: pb.Verdict, ask: Ask, style: Style) -> Iterator[str]:
