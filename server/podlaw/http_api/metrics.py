@@ -25,7 +25,7 @@ MAX_FINDING_NAMES: Final = 500
 """Rules give the names, never a request; but each reload can bring new ones. Further names count as "other"."""
 
 
-class Metrics:
+class Metrics(Collector):
     """Counts calls: the server passes each one to :meth:`observe`."""
 
     def __init__(self, tls: ssl.SSLContext | None = None) -> None:
@@ -86,7 +86,8 @@ class Metrics:
 
     def routes(self, server: Server) -> tuple[BaseRoute, ...]:
         """Return the route ``/metrics``, which also reports on the server."""
-        self.registry.register(_ServerMetrics(server, self.lost_decisions))
+        self._server = server
+        self.registry.register(self)
         ready = Gauge("podlaw_ready", "1 while /readyz reports the server as ready, else 0.", registry=self.registry)
 
         async def metrics(request: Request) -> Response:
@@ -99,16 +100,8 @@ class Metrics:
     def _histogram(self, name: str, text: str) -> Histogram:
         return Histogram(name, text, ("method",), buckets=_SECONDS, registry=self.registry)
 
-
-class _ServerMetrics(Collector):
-    """The metrics that are read from the server at each scrape."""
-
-    def __init__(self, server: Server, lost_decisions: Callable[[], int]) -> None:
-        self._server = server
-        self._lost_decisions = lost_decisions
-
     def collect(self) -> Iterator[Metric]:
-        """Yield the metrics."""
+        """Yield the metrics that are read from the server at each scrape."""
         dispatcher = self._server.dispatcher
         yield GaugeMetricFamily("podlaw_calls_waiting", "Calls that wait for a worker now.", len(dispatcher))
         yield GaugeMetricFamily(
@@ -119,7 +112,7 @@ class _ServerMetrics(Collector):
         )
         yield CounterMetricFamily("podlaw_log_lines_lost", "Log lines that could not be written.", lost_lines())
         yield CounterMetricFamily(
-            "podlaw_decisions_not_logged", "Calls that are missing in the decision log.", self._lost_decisions()
+            "podlaw_decisions_not_logged", "Calls that are missing in the decision log.", self.lost_decisions()
         )
 
         reloads = CounterMetricFamily("podlaw_reloads", "Attempts to load changed rules.", labels=("result",))
