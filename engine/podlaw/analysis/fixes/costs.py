@@ -53,8 +53,6 @@ class CostModel:
         before = self._trials.effective(amount)
         move = direction(before, text)
         size = abs(_log(text) - _log(before))
-        if not move:
-            return 0.0, size
 
         harm = self._trials.harm(amount, text)
         weight: float = harm.weight

@@ -41,12 +41,9 @@ class _Reducer(Record, frozen=True):
         part = json_path.at(root, path)
         if isinstance(part, str):
             return self._shorten(root, path, part) if self.shortens_texts else root
-        if isinstance(part, dict):
-            keys: list[str | int] = list(part)
-        elif isinstance(part, list):
-            keys = list(reversed(range(len(part))))  # from the end, so that the indices of the others stay
-        else:
-            return root
+        keys = [key for key, _ in json_path.children(part)]
+        if isinstance(part, list):
+            keys.reverse()  # from the end, so that the indices of the others stay
 
         for key in keys:
             child_path = (*path, key)

@@ -139,8 +139,12 @@ def _vary_fields(node: Any, neighbours: Neighbours) -> Iterator[Variation]:
 def _vary_node(node: object, neighbours: Neighbours) -> Iterator[Variation]:
     """Yield the changes of a node itself, as opposed to those of its children."""
     match node:
-        case Tree(form="compare" | "test"):
-            yield _flip_comparison(node)
+        case Tree(form="compare" | "test") if node.word in FLIPPED:
+            yield _flip_operator(node)
+        case Tree(form="compare" | "test") if node.word in SWAPPED:
+            yield _swap_presence_test(node)
+        case Tree(form="compare" | "test"):  # it has no counterpart, as with `in`
+            yield _negate(node)
         case Tree(form="field" | "call"):
             yield from _swap_amount(node, neighbours)
         case Tree(form="boolean"):
@@ -160,15 +164,6 @@ def _rewrite(kind: str, tree: Tree, written: str, **changes: Any) -> Variation:
     """Return the variation that gives an expression a new text, and the fields that go with it."""
     becomes = replace(tree, written=written, **changes)
     return Variation(kind, tree.named or tree.place, f"`{tree.written}` becomes `{written}`", becomes)
-
-
-def _flip_comparison(tree: Tree) -> Variation:
-    """Change the operator of a comparison or test; negate one that has no counterpart, such as ``in``."""
-    if tree.word in FLIPPED:
-        return _flip_operator(tree)
-    if tree.word in SWAPPED:
-        return _swap_presence_test(tree)
-    return _negate(tree)
 
 
 def _flip_operator(tree: Tree) -> Variation:

@@ -32,9 +32,7 @@ class Mismatch(NamedTuple):
 class RuleResult:
     """The effects of one rule on one request."""
 
-    def __init__(
-        self, fact_schema: FactSchema, source: Source, verdict: Verdict, *, pins_spelling: bool = False
-    ) -> None:
+    def __init__(self, fact_schema: FactSchema, source: Source, verdict: Verdict, *, pins_spelling: bool) -> None:
         self.fact_schema = fact_schema
         self.verdict = verdict
         self.values = ActualValues(fact_schema, verdict, pins_spelling)

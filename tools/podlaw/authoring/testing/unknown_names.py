@@ -69,12 +69,11 @@ class SchemaCursor:
         children: dict[str, SchemaCursor] = {}
         for path, type_ in below:
             key, remaining = path[0], path[1:]
-            if key not in children:
-                children[key] = SchemaCursor(self._fact_schema)
+            child = children.setdefault(key, SchemaCursor(self._fact_schema))
             if remaining:
-                children[key].below.append((remaining, type_))
+                child.below.append((remaining, type_))
             else:
-                children[key].types.append(type_)
+                child.types.append(type_)
         return children
 
     def is_read(self, path: Sequence[str]) -> bool:
