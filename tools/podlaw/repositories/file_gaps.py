@@ -22,7 +22,7 @@ from podlaw.repositories.renderers.kustomizations import Kustomization
 from podlaw.repositories.renderers.rendering import RenderJob
 
 if TYPE_CHECKING:
-    from podlaw.repositories.delivery.deployer_gaps import DeployerGaps
+    from podlaw.repositories.delivery.gap_reach import GapReach
 
 
 class FileGaps:
@@ -35,11 +35,11 @@ class FileGaps:
         self._settings = reader.settings
 
     @cached_property
-    def _deployer_gaps(self) -> DeployerGaps:
+    def _reach(self) -> GapReach:
         from podlaw.repositories.delivery.deployed import Deployed
-        from podlaw.repositories.delivery.deployer_gaps import DeployerGaps
+        from podlaw.repositories.delivery.gap_reach import GapReach
 
-        return DeployerGaps(Deployed(self._units, self._reader))
+        return GapReach(Deployed(self._units, self._reader))
 
     def note_all(self) -> None:
         """Note all three kinds of gaps in the units."""
@@ -84,7 +84,7 @@ class FileGaps:
         """Return objects in each namespace that they can be in, and withdraw the admission of what they deploy."""
         if self._settings.has_context_namespace and default == self._planner.namespace:
             default = ""  # kubectl cannot apply a gap, so its context says nothing
-        return self._deployer_gaps.place(found, file, default, notice.title)
+        return self._reach.place(found, file, default, notice.title)
 
     def _note_skipped_patches(self, build: Sequence[Kustomization]) -> None:
         """Note a gap if the first kustomization of a build would change an object that was read from its file."""

@@ -41,7 +41,7 @@ def assign_clusters(units: Units, plain: PlainFiles) -> tuple[Units, dict[Path, 
 def _assign_clusters_of_releases(deployed: Deployed) -> None:
     """Give a chart the clusters of the HelmReleases that install it as it was rendered."""
     for chart, releases in deployed.releases.items():
-        for rendering in deployed.contents.get(chart, ()):
+        for rendering in deployed.contents.by_path.get(chart, ()):
             clusters = [release.content.unit.clusters for release in releases if release.is_rendered_as(rendering)]
             if all(clusters):  # otherwise, a release may install the chart in any cluster
                 rendering.unit.clusters = rendering.unit.clusters.union(*clusters)

@@ -87,7 +87,7 @@ class FluxUnits:
         is_built_by_argo = not target.is_recursive and self._planner.discovery.kustomizations.at(target.folder)
         if not (target.is_flux or is_built_by_argo) or not target.is_own_source:
             return False
-        paths = deployed.list_target(target)
+        paths = deployed.contents.list_target(target)
         if any(is_within(path, self._declared) for path in paths):
             return False
         in_input = [path for path in paths if self._planner.is_in_input(path)]
@@ -148,4 +148,4 @@ def _list_unbuilt_paths(deployed: Deployed, builds: Container[Path]) -> Iterator
     """Yield the paths that a deployer may take as podlaw has first read them."""
     for target in deployed.possible_targets:
         if target.build_path not in builds and target.may_be_from_checkout:
-            yield from deployed.list_target(target)
+            yield from deployed.contents.list_target(target)

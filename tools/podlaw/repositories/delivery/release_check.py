@@ -29,7 +29,7 @@ def substitute_renderings(deployed: Deployed) -> list[Substitution]:
     substitutions = []
     for chart, releases in deployed.releases.items():
         for release in releases:
-            if renderings := list(filter(release.is_rendered_as, deployed.contents.get(chart, ()))):
+            if renderings := list(filter(release.is_rendered_as, deployed.contents.by_path.get(chart, ()))):
                 unknown_users = release.content.unit.state.unknown_users
                 namespaces = [name for name, users in unknown_users.items() if release.subject in users]
                 for name in namespaces:
@@ -69,7 +69,7 @@ def _has_right_constraints(rendering: Content, release: Release, deployed: Deplo
     Even one too many is wrong, because its defaults can hide a rejection.
     """
     for namespace in rendering.unit.used_namespaces:
-        expected, foreign = sort_constraints(release.content.label, namespace, deployed.all_contents, rendering.unit)
+        expected, foreign = sort_constraints(release.content.label, namespace, deployed.contents.all, rendering.unit)
         for unit in _deployed_with(release, deployed.units.all):
             expected += unit.state.all_constraints_in(namespace)
         applied = rendering.unit.state.all_constraints_in(namespace)

@@ -5,15 +5,17 @@
 
 import os
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path, PurePosixPath
 from typing import Any, Final
 
 from podlaw.manifests.json_path import at, other_settings
-from podlaw.repositories.deployers.gitops import DeployedFolder
+from podlaw.repositories.deployers.gitops import Content, DeployedFolder
 from podlaw.repositories.inputs.files import Files, real
 from podlaw.repositories.inputs.settings import NAME, UnitSettings
 from podlaw.repositories.inputs.sources import SUFFIXES, walk
+from podlaw.repositories.renderers.charts import CHART
+from podlaw.repositories.renderers.discovery import is_chart
 
 _UNDERSTOOD: Final = {
     "ApplicationSet": """
@@ -102,6 +104,23 @@ def _name_type(value: Any) -> str:
     return "a text"
 
 
+def unapplied_settings(target: DeployedFolder, contents: Sequence[Content]) -> list[str]:
+    """Return the settings of a target that podlaw has not applied to its contents, including those in files."""
+    names = list(target.unapplied)
+    if is_chart(target.folder):
+        names += list_unknown_values(target)
+        if any(needs_other_namespace(content.settings, target) for content in contents):
+            names.append("the namespace that its chart depends on")
+    elif not target.is_flux and target.folder.is_relative_to(target.top):
+        names += ["a chart together with a kustomization"] if os.path.isfile(target.folder / CHART) else []  # noqa: PTH113
+        names += ["helm.valueFiles"] if target.values else []
+        names += ["Helm values"] if target.inline else []
+    if target.is_flux:
+        files = {real(subject.file) for content in contents for subject in content.objects}
+        names += [".sourceignore"] if is_ignored_by_flux(target, files) else []
+    return list(dict.fromkeys(names))
+
+
 def _list_values_files(target: DeployedFolder) -> list[Path]:
     """Return those values files of a target that the checkout has."""
     return [file for name in target.values if (file := _find_values_file(target, name))]
@@ -110,6 +129,16 @@ def _list_values_files(target: DeployedFolder) -> list[Path]:
 def _find_values_file(target: DeployedFolder, name: str) -> Path | None:
     file = real(target.top / name.lstrip("/") if name.startswith("/") else target.folder / name)
     return file if file.is_relative_to(target.top) and os.path.isfile(file) else None  # noqa: PTH113
+
+
+def is_other_release(content: Content, target: DeployedFolder) -> bool:
+    """Whether a chart was rendered with another release name, namespace or values than it is deployed with."""
+    if not content.is_chart:
+        return False
+    checked = content.settings
+    has_same_name = target.release == (checked.release or "release-name")
+    has_same_namespace = target.namespace in ("", checked.namespace or "default")
+    return not (has_same_name and has_same_namespace) or has_other_values(checked, target)
 
 
 def has_other_values(rendered: UnitSettings, target: DeployedFolder) -> bool:
