@@ -53,7 +53,7 @@ def check_named_version(call: Call, response: pb.EvaluateResponse) -> Iterator[D
     if kubelet is None or call.run_rules is None:
         return
     versions = call.versions._replace(kubelet=kubelet)
-    older_request = replace(request, kubernetes=versions.leading(request, call.policy).minor)
+    older_request = replace(request, kubernetes=versions.of_verdict(request, call.policy).minor)
     try:
         older_response = call.run_rules(replace(call, request=older_request, versions=versions))
     except RequestError:  # the named version has answered, so this must not become an error

@@ -5,104 +5,42 @@ That rejects the update if it adds a violation or makes an old one worse. If non
 something that a rule reads, such as the Namespace, a violation may be hidden. The update is then "not checked".
 """
 
-from collections.abc import Coroutine, Mapping, Sequence
-from copy import deepcopy
+from collections.abc import Coroutine
 from dataclasses import replace
 from typing import Any, Final
 
-from podlaw.engine.syntax.outline import Hazard
-from podlaw.engine.verdict import UNDECIDED_RULE
 from podlaw.evaluation.doubts.lost_reads import LOST_FIELD
 from podlaw.evaluation.state import Call
-from podlaw.evaluation.updates.house_check import HouseCheck, find_doubt
-from podlaw.evaluation.updates.violations import Revision, house_findings
+from podlaw.evaluation.updates.house_check import find_doubt
+from podlaw.evaluation.updates.local_check import LocalHouseCheck
+from podlaw.evaluation.updates.violations import Revision
 from podlaw.manifests.json_path import at
 from podlaw.manifests.units.state import NOT_CHECKED
-from podlaw.messages.requests.objects import encode_like, read
-from podlaw.messages.requests.request import OBJECTS, engine_request
+from podlaw.messages.requests.objects import read
+from podlaw.messages.requests.request import engine_request
 from podlaw.messages.responses.findings import finding_message
 from podlaw.messages.responses.outcome import CAUSE, rejections_among, warning_message
 from podlaw.messages.responses.undecided import is_about_unreadable_field
 from podlaw.v1 import policy_pb2 as pb
-
-_BEYOND_DECISION: Final = ("facets", "node", "advice", "orders", "trace")
-"""The fields that ask for more than the decision about admission."""
-_OF_UPDATE: Final = ("operation", "subresource", "old_object", "check_as_new")
 
 _MISSING_INPUTS: Final = "missingInputs"
 
 
 def check_as_new(call: Call, minor: str) -> tuple[list[pb.Finding], list[pb.Finding]]:
     """Return what rejects an update or leaves it unchecked, and the warnings. Kubernetes ``minor`` has admitted it."""
-    update = _copy_without(call.message, (*_BEYOND_DECISION, "control_plane"))
-    update.kubernetes, update.check_as_new = minor, False  # else each evaluation would come back here
-    check = _RequestCheck(update, call)
-
-    old, new = read(update.old_object, "old_object", check.kind, []), check.apply_update()
-    if update.subresource == "status" and _labels_and_annotations(old) == _labels_and_annotations(new):
+    check = LocalHouseCheck(call, minor)
+    old, new = read(call.message.old_object, "old_object", check.kind, []), check.apply_update()
+    if call.message.subresource == "status" and _labels_and_annotations(old) == _labels_and_annotations(new):
         return [], []  # only the status changes, which a new object does not have
 
     evaluated_new = _run(check.evaluate_as_stored(new))
-    regressions, undecided_checks, _ = _run(check.check_update(old, evaluated_new))
-    warnings = _run(check.find_current(check.select_warnings, old, evaluated_new))
-    if regressions:
-        return [regression.finding for regression in regressions], warnings
-    if undecided_checks:
-        return [_mark_not_checked(finding) for finding in undecided_checks], warnings
+    result = _run(check.check_update(old, evaluated_new))
+    warnings = _run(check.select_relevant(check.select_warnings, old, evaluated_new))
+    if result.regressions:
+        return [regression.finding for regression in result.regressions], warnings
+    if result.undecided:  # a rule that could reject cannot read a field
+        return [_mark_not_checked(finding) for finding in result.undecided], warnings
     return _find_doubts(evaluated_new, check.kind, call), warnings
-
-
-class _RequestCheck(HouseCheck):
-    """Implements the hooks of ``HouseCheck`` and ``Tracer``: each evaluation gets the other inputs of the update."""
-
-    def __init__(self, update: pb.EvaluateRequest, call: Call) -> None:
-        self._field = next(field for field in OBJECTS if update.HasField(field))
-        _, kind = OBJECTS[self._field]
-        super().__init__(kind, tracer=self)
-        self._update = update
-        self._policy = call.policy
-        self._ask = call.evaluate
-
-    async def send_all(self, requests: Sequence[pb.EvaluateRequest]) -> list[pb.EvaluateResponse]:
-        return list(map(self._ask, requests))
-
-    async def look_up_hazards(self, findings: Sequence[str]) -> Mapping[str, Sequence[Hazard]]:
-        hazards = self._policy.rules.hazards(self._update.kubernetes)
-        return {name: hazards[name] for name in findings if name in hazards}
-
-    def apply_update(self) -> Any:
-        """Return the object that the update would store. For example, a resize ignores new labels."""
-        request = _copy_without(self._update, ["facets"])
-        request.facets.append("object")
-        stored = getattr(self._ask(request).verdict, self._field)
-        return read(stored, self._field, self.kind, [])
-
-    def select_warnings(self, verdict: pb.Verdict) -> list[pb.Finding]:
-        """Return the warnings of house rules, including the rejections that warn mode or an exception has softened."""
-        warnings = house_findings(verdict, self.kind, pb.SEVERITY_WARNING)
-        return [warning for warning in warnings if UNDECIDED_RULE not in warning.explanation.more]
-
-    def _build_creation(self, value: Any, *, without_house_values: bool) -> pb.EvaluateRequest:
-        request = _copy_without(self._update, _OF_UPDATE)
-        sent = getattr(request, self._field)
-        sent.CopyFrom(encode_like(sent, value))
-        request.facets.extend(("values", "jsonPatch"))
-        request.without_house_values = without_house_values
-        return request
-
-    async def _send_creation(self, request: pb.EvaluateRequest) -> pb.EvaluateResponse:
-        return self._ask(request)
-
-    async def _ask_about_defaults(self, pod: Any, question: str) -> pb.Verdict | None:
-        update = self._update
-        if not update.limit_ranges:  # without a LimitRange, no amount of the Pod counts as a default
-            return None
-        sent = encode_like(update.pod, pod)
-        request = pb.EvaluateRequest(pod=sent, question=question, kubernetes=update.kubernetes, time=update.time)
-        return self._ask(request).verdict
-
-    def _may_get_house_values(self, _: Any) -> bool:
-        return not self._update.without_house_values
 
 
 def _find_doubts(after: Revision, kind: str, call: Call) -> list[pb.Finding]:
@@ -125,6 +63,7 @@ def _mark_not_checked(finding: pb.Finding) -> pb.Finding:
 
 def _casts_doubt_on_update(finding: pb.Finding) -> bool:
     # A finding with a cause stands for a warning about new objects, such as an injected sidecar. An update gets none.
+    # And `HouseCheck.check_update` has already decided which unreadable fields count against the update.
     if CAUSE in finding.explanation.more or is_about_unreadable_field(finding):
         return False
     return finding.name in (NOT_CHECKED, LOST_FIELD)
@@ -163,13 +102,6 @@ def _is_about_missing_input(finding: pb.Finding) -> bool:
 
 def _labels_and_annotations(value: Any) -> list[Any]:
     return [at(value, ("metadata", name)) or {} for name in ("labels", "annotations")]
-
-
-def _copy_without(request: pb.EvaluateRequest, fields: Sequence[Any]) -> pb.EvaluateRequest:
-    copy = deepcopy(request)
-    for field in fields:
-        copy.ClearField(field)
-    return copy
 
 
 def _run[Result](coroutine: Coroutine[None, None, Result]) -> Result:

@@ -72,7 +72,7 @@ class ClusterVersions(NamedTuple):
             return pb.EvaluateRequest(control_plane=minor, allow_nearest_kubernetes=True)
         return pb.EvaluateRequest()  # each call makes the same assumption, and warns if it matters
 
-    def leading(self, request: Request, policy: Policy) -> Version:
+    def of_verdict(self, request: Request, policy: Policy) -> Version:
         """Return the version of a request's verdict: that of the control plane, unless only the kubelet is asked."""
         if request.operation not in policy.operations:  # a binding: the scheduler has already decided
             return self.kubelet
