@@ -7,7 +7,7 @@ that users' own rules set. The webhook has another subclass, which looks the inp
 
 from collections.abc import Mapping, Sequence
 from copy import deepcopy
-from typing import Any, Final
+from typing import Any, Final, override
 
 from podlaw.engine.syntax.outline import Hazard
 from podlaw.engine.verdict import UNDECIDED_RULE
@@ -24,13 +24,13 @@ _OF_UPDATE: Final = ("operation", "subresource", "old_object", "check_as_new")
 
 
 class LocalHouseCheck(HouseCheck):
-    """The check of one update. It is its own ``Tracer``, whose two methods tell whether a violation got worse."""
+    """The check of one update. With ``send_all`` and ``look_up_hazards``, it is also its own ``Tracer``."""
 
     def __init__(self, call: Call, minor: str) -> None:
-        update = _copy_without(call.message, (*_BEYOND_DECISION, "control_plane"))
+        update = _copy_without(call.message, (*_BEYOND_DECISION, "control_plane"))  # `minor` replaces that
         update.kubernetes, update.check_as_new = minor, False  # else each evaluation would start this check again
-        self._field = next(field for field in OBJECTS if update.HasField(field))
-        _, kind = OBJECTS[self._field]
+        self._object_field = next(field for field in OBJECTS if update.HasField(field))  # such as `pod`
+        _, kind = OBJECTS[self._object_field]
         super().__init__(kind, tracer=self)
         self._update = update
         self._policy = call.policy
@@ -49,33 +49,38 @@ class LocalHouseCheck(HouseCheck):
         """Return the object that the update would store. For example, a resize ignores new labels."""
         request = _copy_without(self._update, ["facets"])
         request.facets.append("object")
-        stored = getattr(self._ask(request).verdict, self._field)
-        return read(stored, self._field, self.kind, [])
+        stored = getattr(self._ask(request).verdict, self._object_field)
+        return read(stored, self._object_field, self.kind, [])
 
     def select_warnings(self, verdict: pb.Verdict) -> list[pb.Finding]:
         """Return the warnings of house rules, including the rejections that warn mode or an exception has softened."""
         warnings = house_findings(verdict, self.kind, pb.SEVERITY_WARNING)
         return [warning for warning in warnings if UNDECIDED_RULE not in warning.explanation.more]
 
+    @override
     def _build_creation(self, value: Any, *, without_house_values: bool) -> pb.EvaluateRequest:
         request = _copy_without(self._update, _OF_UPDATE)
-        sent = getattr(request, self._field)
+        sent = getattr(request, self._object_field)
         sent.CopyFrom(encode_like(sent, value))
-        request.facets.extend(("values", "jsonPatch"))
+        request.facets.extend(("values", "jsonPatch"))  # they show which defaults the object lacks
         request.without_house_values = without_house_values
         return request
 
+    @override
     async def _send_creation(self, request: pb.EvaluateRequest) -> pb.EvaluateResponse:
         return self._ask(request)
 
+    @override
     async def _ask_about_defaults(self, pod: Any, question: str) -> pb.Verdict | None:
+        """Ask which amounts of a Pod are defaults, according to its annotation; None if there is no LimitRange."""
         update = self._update
-        if not update.limit_ranges:  # without a LimitRange, no amount of the Pod counts as a default
+        if not update.limit_ranges:
             return None
-        sent = encode_like(update.pod, pod)  # it needs no LimitRanges, as LimitRanger has annotated its defaults
+        sent = encode_like(update.pod, pod)
         request = pb.EvaluateRequest(pod=sent, question=question, kubernetes=update.kubernetes, time=update.time)
         return self._ask(request).verdict
 
+    @override
     def _may_get_house_values(self, _: Any) -> bool:
         return not self._update.without_house_values
 

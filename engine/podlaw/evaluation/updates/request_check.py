@@ -44,7 +44,11 @@ def check_as_new(call: Call, minor: str) -> tuple[list[pb.Finding], list[pb.Find
 
 
 def _find_doubts(after: Revision, kind: str, call: Call) -> list[pb.Finding]:
-    """Return the reasons to doubt the verdict on a changed object, in which no new violation was found."""
+    """Return the reasons to doubt the verdict on a changed object, in which no new violation was found.
+
+    The first of these counts: the verdict is "not checked" itself, as for a field that a typed message cannot carry;
+    a rule is undecided, or the list of violations is cut off; or the request lacks an input, such as the Namespace.
+    """
     findings = [finding for finding in after.verdict.findings if not _is_about_missing_input(finding)]
     if doubts := [_mark_not_checked(finding) for finding in findings if _casts_doubt_on_update(finding)]:
         return doubts
@@ -56,8 +60,8 @@ def _find_doubts(after: Revision, kind: str, call: Call) -> list[pb.Finding]:
 
 
 def _mark_not_checked(finding: pb.Finding) -> pb.Finding:
-    """Give a finding the one name that makes the outcome "not checked"; the rules use another if they also reject."""
-    finding.name = NOT_CHECKED
+    """Give a finding the one name that makes the outcome "not checked"."""
+    finding.name = NOT_CHECKED  # beside a rejection, the rules give a doubt another name
     return finding
 
 

@@ -109,6 +109,7 @@ class SkippedLimits(Record, frozen=True):
         return [term, *(operand for part in parts for operand in self._list_operands(part))]
 
     def _read_limit(self, term: Term) -> _Limit | None:
+        """Recognize `enforcedLimit(pod, c, RESOURCE)` and `c.limits[RESOURCE]`, by the names that the rules list."""
         if term.operation == "apply" and term.data in read_section("enforced limits") and len(term.parts) > 1:
             return _Limit(term, resource=term.parts[-1])
         entry = self.checker.missing.listed.find_entry(term, "maps of limits")
@@ -116,7 +117,7 @@ class SkippedLimits(Record, frozen=True):
 
     def _may_be_unlimited(self, limit: _Limit) -> bool:
         """Whether a container without a limit can use any amount. Without that of a device, it gets none."""
-        resources = self.checker.missing.listed.presence.list_values(limit.resource)
+        resources = self.checker.missing.listed.presence.list_values(limit.resource)  # None if it can be any
         return resources is None or any(is_resource_of("unlimited by default", name or "") for name in resources)
 
     def _is_tested_alone(self, limit: _Limit) -> bool:
@@ -161,7 +162,7 @@ class SkippedLimits(Record, frozen=True):
         return "".join(f"any {loop.name} in {loop.source} where " for loop in loops) + test
 
     def _is_bare_aggregate(self, total: Term) -> bool:
-        """Whether a value is `sum of c.limits[...]` or `(sum of c.limits)[...]`, with no calculation in it."""
+        """Whether a value is `sum of c.limits[...]` or `(sum of c.limits)[...]`, and not a multiple of that."""
         value = without_conversions(self.expand(total))
         is_aggregate = value.operation == "aggregate" and without_conversions(value.parts[0]).operation != "binary"
         return total.type == QUANTITY and (is_aggregate or value.operation == "index")

@@ -6,19 +6,28 @@ A ``Content`` is what podlaw has read from one such path. A chart has one for ea
 file has one *copy* for each namespace that :mod:`.deliveries` has read it in.
 """
 
+import os
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
 from pathlib import Path
 
 from podlaw.manifests.units.subjects import Source, Subject
-from podlaw.repositories.deployers.applied_settings import has_other_values, is_other_release
+from podlaw.repositories.delivery.target_paths import list_deployed_paths
+from podlaw.repositories.deployers.applied_settings import (
+    has_other_values,
+    is_ignored_by_flux,
+    is_other_release,
+    list_unknown_values,
+    needs_other_namespace,
+)
 from podlaw.repositories.deployers.gitops import Content, DeployedFolder
-from podlaw.repositories.deployers.target_paths import list_deployed_paths
 from podlaw.repositories.dividing.units import PLAIN, UnitReader, Units
 from podlaw.repositories.inputs.files import real
 from podlaw.repositories.inputs.settings import UnitSettings
+from podlaw.repositories.renderers.charts import CHART
+from podlaw.repositories.renderers.discovery import is_chart
 
 
 class Contents:
@@ -71,6 +80,23 @@ class Contents:
         as_flux = target.is_flux and not target.release
         list_paths = self._files.cached(list_deployed_paths)
         return list_paths(target.folder, is_recursive=target.is_recursive, as_flux=as_flux)
+
+
+def unapplied_settings(target: DeployedFolder, contents: Sequence[Content]) -> list[str]:
+    """Return the settings of a target that podlaw has not applied to its contents, including those in files."""
+    names = list(target.unapplied)
+    if is_chart(target.folder):
+        names += list_unknown_values(target)
+        if any(needs_other_namespace(content.settings, target) for content in contents):
+            names.append("the namespace that its chart depends on")
+    elif not target.is_flux and target.folder.is_relative_to(target.top):
+        names += ["a chart together with a kustomization"] if os.path.isfile(target.folder / CHART) else []  # noqa: PTH113
+        names += ["helm.valueFiles"] if target.values else []
+        names += ["Helm values"] if target.inline else []
+    if target.is_flux:
+        files = {real(subject.file) for content in contents for subject in content.objects}
+        names += [".sourceignore"] if is_ignored_by_flux(target, files) else []
+    return list(dict.fromkeys(names))
 
 
 def _list_plain_contents(units: Units, reader: UnitReader) -> Iterator[Content]:

@@ -11,11 +11,13 @@ from collections.abc import Iterator
 from enum import Enum, auto
 from functools import cached_property
 from pathlib import Path
+from typing import Final
 
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
 from podlaw.manifests.problems.notices import UNAPPLIED_PATCH, Notice
 from podlaw.manifests.units.subjects import Subject
+from podlaw.repositories.delivery.contents import unapplied_settings
 from podlaw.repositories.delivery.deployed import Deployed, Deployer
 from podlaw.repositories.delivery.gap_reach import GapReach, list_relevant, move_namespace
 from podlaw.repositories.delivery.patched_children import may_move, may_patch
@@ -24,13 +26,14 @@ from podlaw.repositories.deployers.applied_settings import (
     has_other_values,
     may_change_amounts,
     release_settings,
-    unapplied_settings,
 )
 from podlaw.repositories.deployers.gitops import Content, DeployedFolder, is_deployer, is_helm_release
 from podlaw.repositories.dividing.gaps import note_gap, withdraw_admission
 from podlaw.repositories.dividing.unread_objects import Role, Unread, role_of, scan_chart, scan_kustomizations
 from podlaw.repositories.inputs.files import real
 from podlaw.repositories.inputs.sources import STANDARD_INPUT
+
+_PATCHES: Final = frozenset({"patches", "kustomize.patches"})
 
 
 class _Scope(Enum):
@@ -58,7 +61,7 @@ class DeployerGaps:
             unread: list[Unread] = []
             for target in deployer.targets:
                 affected = self._withdraw_affected(target, deployer.subject.title)
-                # No run fails for the upstream of a fork, nor for a piped deployer, whose build may be piped too.
+                # No run fails for the upstream of a fork, nor for standard input, which may have the deployed objects.
                 if target.may_be_own_source and deployer.subject.file != STANDARD_INPUT:
                     unread += affected
             if is_helm_release(deployer.subject) and not text_at(deployer.subject.value, "spec", "targetNamespace"):
@@ -75,7 +78,7 @@ class DeployerGaps:
         old = next((item for item in unit.unchecked if item.title == subject.title and item.gap is None), None)
         if old and is_deployer(subject):  # `DeployerCheck` has given it the reason
             text, clusters = old.text, {target.cluster for target in targets}
-        else:  # a HelmRelease, which has one target and may be in any cluster, or a deployer without a notice
+        else:  # a HelmRelease, which has one target, or a deployer without a notice; no clusters means any
             settings = ", ".join(unapplied_settings(targets[0], self._reach.list_contents(targets[0]))) or "its values"
             text, clusters = f"podlaw does not apply {settings}: pipe `helm template` to `-f -`", set()
 
@@ -110,12 +113,13 @@ class DeployerGaps:
         """Decide which objects of a target may differ from its contents, given the ``settings`` that are unapplied."""
         if any(content.is_chart and has_other_values(content.settings, target) for content in contents):
             return _Scope.OTHER_RELEASE
-        if may_change_amounts(set(settings) - {"patches", "kustomize.patches"}):
+        if may_change_amounts(set(settings) - _PATCHES):  # requests, limits or replicas
             return _Scope.ALL
         renames = not RENAMING_SETTINGS.isdisjoint(settings)
         if renames and any(self._copy_counts[key] > 1 for key in self._list_object_keys(target)):
             return _Scope.ALL
-        if may_change_amounts(settings) or target.build_path in self._reader.failed_builds:
+        has_patches = not _PATCHES.isdisjoint(settings)
+        if has_patches or target.build_path in self._reader.failed_builds:  # the folder was then read without patches
             return _Scope.PATCHED
         return _Scope.NOTHING
 

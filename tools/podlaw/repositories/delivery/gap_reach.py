@@ -3,6 +3,9 @@
 Suppose that the template ``apps/all.yaml.j2`` holds a LimitRange without a namespace, and an Application. If Flux
 deploys ``apps`` to the namespace shop, that is where the LimitRange is missing. And since the template may change the
 Application, the workloads that this one deploys no longer count as admitted.
+
+A gap counts wherever it might matter, so this module also follows targets that only *may* be in this checkout.
+:mod:`.deployed` has a table of these degrees of certainty.
 """
 
 from collections.abc import Iterable, Sequence
@@ -13,9 +16,9 @@ from pathlib import Path
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
 from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.delivery.deployed import Deployed, Deployer
+from podlaw.repositories.delivery.target_paths import list_possible_folders
 from podlaw.repositories.deployers.applied_settings import MOVING_SETTINGS
 from podlaw.repositories.deployers.gitops import Content, DeployedFolder
-from podlaw.repositories.deployers.target_paths import list_possible_folders
 from podlaw.repositories.dividing.gaps import withdraw_admission
 from podlaw.repositories.dividing.unread_objects import Role, Unread, role_of
 from podlaw.repositories.inputs.files import is_within, real
@@ -88,6 +91,7 @@ class GapReach:
 
         A namespace of "" means that none is written, and ``EVERYWHERE`` that a deployer may choose any.
         If the gap is a kustomization, its objects are written in other files, which may be deployed on their own.
+        This ends with :meth:`follow_deployers`, and so withdraws admissions too.
         """
         is_deployed = any(_certainly_deploys(target, gap_file) for target in self.targets)
         placed = []

@@ -5,7 +5,7 @@
 
 import os
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from pathlib import Path, PurePosixPath
 from typing import Any, Final
 
@@ -14,8 +14,6 @@ from podlaw.repositories.deployers.gitops import Content, DeployedFolder
 from podlaw.repositories.inputs.files import Files, real
 from podlaw.repositories.inputs.settings import NAME, UnitSettings
 from podlaw.repositories.inputs.sources import SUFFIXES, walk
-from podlaw.repositories.renderers.charts import CHART
-from podlaw.repositories.renderers.discovery import is_chart
 
 _UNDERSTOOD: Final = {
     "ApplicationSet": """
@@ -102,23 +100,6 @@ def _name_type(value: Any) -> str:
         case list():
             return "a list of texts"
     return "a text"
-
-
-def unapplied_settings(target: DeployedFolder, contents: Sequence[Content]) -> list[str]:
-    """Return the settings of a target that podlaw has not applied to its contents, including those in files."""
-    names = list(target.unapplied)
-    if is_chart(target.folder):
-        names += list_unknown_values(target)
-        if any(needs_other_namespace(content.settings, target) for content in contents):
-            names.append("the namespace that its chart depends on")
-    elif not target.is_flux and target.folder.is_relative_to(target.top):
-        names += ["a chart together with a kustomization"] if os.path.isfile(target.folder / CHART) else []  # noqa: PTH113
-        names += ["helm.valueFiles"] if target.values else []
-        names += ["Helm values"] if target.inline else []
-    if target.is_flux:
-        files = {real(subject.file) for content in contents for subject in content.objects}
-        names += [".sourceignore"] if is_ignored_by_flux(target, files) else []
-    return list(dict.fromkeys(names))
 
 
 def _list_values_files(target: DeployedFolder) -> list[Path]:
