@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from itertools import count
 from typing import Any, Final
 
-from podlaw.authoring.diff.reducing import reduced
 from recorder.differential.comparing import Comparison
+from recorder.differential.reducing import CaseReducer
 from recorder.differential.tally import Case, Found
 
 Ask = Callable[[Case], Comparison]
@@ -60,7 +60,7 @@ def _reduced(kind: str, case: Case, ask: Ask) -> tuple[Case, Comparison]:
         comparison = ask({**case, "input": given})
         return kind in comparison.kinds and comparison.errors <= errors
 
-    case = {**case, "input": reduced(case["input"], differs, TWINS)}
+    case = {**case, "input": CaseReducer(differs, TWINS).reduce(case["input"])}
     comparison = ask(case)
     source = f"recorded from Kubernetes {case['kubernetes']} by the differential test"
     fields = {"source": source, "note": kind, "input": case["input"], "expect": comparison.expect}

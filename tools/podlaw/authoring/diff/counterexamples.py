@@ -15,7 +15,7 @@ from typing import Any, Final
 from podlaw.analysis.policy_differences import Difference, PolicyResult, answer, are_alike, difference
 from podlaw.authoring.diff.boundaries import list_slots, meet_conditions, put_at_bounds, put_into_branches
 from podlaw.authoring.diff.realistic import realistic
-from podlaw.authoring.diff.reducing import reduced
+from podlaw.authoring.diff.reducing import Reducer
 from podlaw.authoring.diff.request_values import changed, leaves_of
 from podlaw.authoring.diff.rule_changes import RuleChange
 from podlaw.authoring.diff.search_space import build_search_space
@@ -187,7 +187,7 @@ class _Search:
                 return False
             return _shows_nothing_new(diff.old, original.old) and _shows_nothing_new(diff.new, original.new)
 
-        smallest_inputs = reduced(example.request.inputs, still_differs, shortens_texts=False)
+        smallest_inputs = Reducer(still_differs).reduce(example.request.inputs)
         request = replace(example.request, inputs=smallest_inputs)
         request = realistic(request, self._space.fact_schema.unit_of, lambda other: still_differs(other.inputs))
         return Counterexample(request, self._compare(request) or original)
