@@ -9,8 +9,7 @@ arguments, and becomes an ``apply`` term with the type of the body.
 A folder can replace a definition of the policy that it extends; see ``replacements.py``.
 """
 
-from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Iterable
 from dataclasses import replace
 from functools import cached_property
 
@@ -79,17 +78,6 @@ class DefinitionChecker(CheckerBase):
         if name in self.definition_errors:
             raise ExpressionError(*self.definition_errors[name])
 
-        try:
-            with self._enter_definition(name):
-                checked = self._check_definition(self.sources[name])
-        except ExpressionError as error:
-            self.definition_errors[name] = error.problems
-            raise
-        self.definitions[name] = checked
-        return checked
-
-    @contextmanager
-    def _enter_definition(self, name: str) -> Iterator[None]:
         # After an error, `recovery_depth` is above 0 and the checker is lenient, to avoid follow-up errors.
         # A definition is checked once for all its uses, so that check must be strict.
         outer_recovery_depth = self.recovery_depth
@@ -97,11 +85,16 @@ class DefinitionChecker(CheckerBase):
         self.depth += 1  # a definition takes as much of Python's stack as a level of an expression
         self.definition_stack.append(name)
         try:
-            yield
+            checked = self._check_definition(self.sources[name])
+        except ExpressionError as error:
+            self.definition_errors[name] = error.problems
+            raise
         finally:
             self.definition_stack.pop()
             self.depth -= 1
             self.recovery_depth = outer_recovery_depth
+        self.definitions[name] = checked
+        return checked
 
     def _check_definition(self, written: Definition) -> CheckedDefinition:
         scope = Scope()
