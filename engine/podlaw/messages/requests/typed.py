@@ -112,16 +112,14 @@ def _get_reader(field: FieldDescriptor) -> Reader:
 
 
 def _build_item_reader(field: FieldDescriptor) -> Reader:
-    match field.message_type.full_name if field.message_type is not None else "":
-        case "":
-            return lambda value: value
-        case name if name == _QUANTITY:
-            return lambda value: value.string or _ZERO
-        case name if name == _TIME:
-            # Go writes an unset time as an empty message.
-            return lambda value: _format_time(value.seconds) if value.ListFields() else None
-        case _:
-            return to_json
+    if field.message_type is None:
+        return lambda value: value
+    if field.message_type.full_name == _QUANTITY:
+        return lambda value: value.string or _ZERO
+    if field.message_type.full_name == _TIME:
+        # Go writes an unset time as an empty message.
+        return lambda value: _format_time(value.seconds) if value.ListFields() else None
+    return to_json
 
 
 def _format_time(seconds: int) -> str:

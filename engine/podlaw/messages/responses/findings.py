@@ -54,9 +54,8 @@ def explains(warning: pb.Finding, rejection: pb.Finding) -> bool:
     """Whether a warning says what a LimitRange does to the rejected resource of the same container."""
     if not warning.explanation.limit_range or warning.explanation.resource != rejection.explanation.resource:
         return False
-    warned_container, _, _ = warning.explanation.at.partition(".resources.")
-    rejected_container, _, _ = rejection.explanation.at.partition(".resources.")
-    return bool(warned_container) and warned_container == rejected_container
+    warned_container = _owner_path(warning.explanation.at)
+    return bool(warned_container) and warned_container == _owner_path(rejection.explanation.at)
 
 
 def contradiction(finding: pb.Finding) -> str:

@@ -3,8 +3,10 @@
 This is only for podlaw's own words. Kubernetes' messages, and the amounts that programs read, stay as they are.
 """
 
+import math
 import re
 from decimal import Decimal
+from fractions import Fraction
 from typing import Final
 
 from podlaw.analysis.exact_sizes import exact_size
@@ -28,9 +30,5 @@ def _respell(match: re.Match[str]) -> str:
     if exact != match[0]:
         return exact
 
-    tenths = _divide_up(size * 10, _MEBIBYTE)  # such as the sum of 1.2Gi and 100M
+    tenths = math.ceil(Fraction(size * 10, _MEBIBYTE))  # such as the sum of 1.2Gi and 100M
     return f"about {Decimal(tenths) / 10:f}Mi"
-
-
-def _divide_up(dividend: int, divisor: int) -> int:
-    return -(-dividend // divisor)
