@@ -2,7 +2,7 @@
 
 from typing import Any, Final
 
-from podlaw.manifests.json_path import at
+from podlaw.manifests.json_path import fields_at
 
 KINDS_WITH_DATA: Final = ("Secret", "ConfigMap")
 
@@ -24,8 +24,7 @@ def without_data(value: dict[str, Any], kind: str) -> dict[str, Any]:
         return value
 
     trimmed = {key: inner for key, inner in value.items() if key not in _DATA_FIELDS}
-    annotations = at(value, ("metadata", "annotations"))
-    if isinstance(annotations, dict):
+    if annotations := fields_at(value, "metadata", "annotations"):
         kept = {key: text for key, text in annotations.items() if key not in _COPIES}
         trimmed["metadata"] = value["metadata"] | {"annotations": kept}
     return trimmed

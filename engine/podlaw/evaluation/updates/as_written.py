@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable, Iterator, Mapping
 from typing import Any, Final
 
 from podlaw.engine.values.quantity import try_parse
-from podlaw.manifests.json_path import Steps, at, changed, items_at, steps_of, text_at
+from podlaw.manifests.json_path import Steps, at, changed, fields_at, items_at, steps_of, text_at
 from podlaw.manifests.objects.stored_pods import last_applied
 from podlaw.v1 import policy_pb2 as pb
 
@@ -135,8 +135,5 @@ def _containers(pod: Any) -> Iterator[tuple[Steps, Any]]:
 
 def _amounts(steps: Steps, container: Any) -> Iterator[tuple[Steps, str]]:
     for requirement in ("requests", "limits"):
-        amounts = at(container, ("resources", requirement))
-        if not isinstance(amounts, dict):
-            continue
-        for resource, amount in amounts.items():
+        for resource, amount in fields_at(container, "resources", requirement).items():
             yield (*steps, "resources", requirement, resource), str(amount)

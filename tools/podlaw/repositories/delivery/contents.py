@@ -7,12 +7,13 @@ file has one *copy* for each namespace that :mod:`.deliveries` has read it in.
 """
 
 import os
-from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
+from operator import attrgetter
 from pathlib import Path
 
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.units.subjects import Source, Subject
 from podlaw.repositories.delivery.target_paths import list_deployed_paths
 from podlaw.repositories.deployers.applied_settings import (
@@ -36,11 +37,8 @@ class Contents:
     def __init__(self, units: Units, reader: UnitReader) -> None:
         self._files = reader.planner.files
         self.all = [*_list_plain_contents(units, reader), *(item for each in units.results for item in each.contents)]
-        self.by_path: dict[Path, list[Content]] = defaultdict(list)
-        self._by_delivery: dict[tuple[Path, str], list[Content]] = defaultdict(list)
-        for content in self.all:
-            self.by_path[content.path].append(content)
-            self._by_delivery[content.path, content.delivery.namespace].append(content)
+        self.by_path = grouped(self.all, key=lambda content: content.path)
+        self._by_delivery = grouped(self.all, key=lambda content: (content.path, content.delivery.namespace))
 
     def of_target(self, target: DeployedFolder) -> list[Content]:
         """Return what was read from each path of a target. Of several readings, take the one most like the target."""
@@ -117,9 +115,6 @@ def _list_plain_contents(units: Units, reader: UnitReader) -> Iterator[Content]:
         yield Content(real(label), label, [], units.plain_unit, default_settings)
 
 
-def _group_by_plain_file(subjects: Iterable[Subject]) -> defaultdict[Source, list[Subject]]:
-    by_file = defaultdict(list)
-    for subject in subjects:
-        if subject.source and not subject.source.origin:
-            by_file[subject.source].append(subject)
-    return by_file
+def _group_by_plain_file(subjects: Iterable[Subject]) -> dict[Source, list[Subject]]:
+    unrendered = (subject for subject in subjects if subject.source and not subject.source.origin)
+    return grouped(unrendered, key=attrgetter("source"))

@@ -21,6 +21,7 @@ from functools import cache
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.problems.variables import VARIABLE
 from podlaw.manifests.reach.clusters import LOCAL, are_different
 from podlaw.manifests.reach.folder_names import FOR_ALL, is_environment, without_synonyms
@@ -54,9 +55,7 @@ class FluxClusters:
     """The clusters that Flux runs in. ``names`` is empty unless there are several."""
 
     def __init__(self, links: Iterable[Link]) -> None:
-        self._links: dict[Path, list[Link]] = {}
-        for link in links:
-            self._links.setdefault(link.source, []).append(link)
+        self._links = grouped(links, key=lambda link: link.source)
         descendants = {source: _find_descendants(source, self._links) for source in self._links}
         roots = _find_roots(descendants)
 
@@ -110,11 +109,8 @@ class FluxClusters:
         if any(link.is_guess and link.paths for link in links):
             return {}
 
-        kustomizations = defaultdict(list)
-        for link in links:
-            if link.target.is_flux:
-                kustomizations[link.key].append(link)
-        return dict(kustomizations)
+        of_flux = (link for link in links if link.target.is_flux)
+        return grouped(of_flux, key=lambda link: link.key)
 
 
 def _bootstrap_two_clusters(first: Sequence[Link], second: Sequence[Link]) -> bool:
@@ -188,9 +184,7 @@ def _name_clusters(roots: Iterable[Path], links: _LinksBySource) -> dict[Path, s
 def _name_after_folders(folders: Mapping[Path, Path]) -> dict[Path, str]:
     """Return a name for each root. ``apps/production`` and ``infra/prod`` are one cluster, so they get the same."""
     names = {root: folder.stem if folder.is_file() else folder.name for root, folder in folders.items()}
-    spellings = defaultdict(list)
-    for name in names.values():
-        spellings[without_synonyms(name)].append(name)
+    spellings = grouped(names.values(), key=without_synonyms)
     return {root: max(spellings[without_synonyms(name)]) for root, name in names.items()}
 
 

@@ -5,7 +5,7 @@ from collections.abc import Callable, Mapping
 from pathlib import PurePosixPath
 from typing import Any, NamedTuple
 
-from podlaw.manifests.json_path import at, items_at, leaves, text_at
+from podlaw.manifests.json_path import at, fields_at, items_at, leaves, text_at
 from podlaw.manifests.problems.variables import VARIABLE
 
 Folders = Callable[[str, str, str], list[str]]
@@ -77,9 +77,8 @@ def _as_label(value: Any) -> str:
 def _selects(selector: Any, labels: Mapping[str, str]) -> bool:
     """Whether a label selector may match. A term that is malformed or depends on a variable filters nothing out."""
     terms = list(items_at(selector, "matchExpressions"))
-    required = at(selector, ("matchLabels",))
-    if isinstance(required, dict):
-        terms += [{"key": key, "operator": "In", "values": [value]} for key, value in required.items()]
+    required = fields_at(selector, "matchLabels")
+    terms += [{"key": key, "operator": "In", "values": [value]} for key, value in required.items()]
     return all(_may_meet(term, labels) for term in terms)
 
 
@@ -97,6 +96,4 @@ def _may_meet(term: Any, labels: Mapping[str, str]) -> bool:
 
 def keys_with_values(mapping: Any) -> set[str]:
     """Return the keys whose values are not empty; none if the argument is not a mapping."""
-    if not isinstance(mapping, dict):
-        return set()
-    return {key for key, value in mapping.items() if value}
+    return {key for key, value in fields_at(mapping).items() if value}

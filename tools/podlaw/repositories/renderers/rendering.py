@@ -7,6 +7,7 @@ from pathlib import Path
 from threading import Event
 from typing import Final, NamedTuple
 
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.objects.delivery import Delivery
 from podlaw.manifests.units.subjects import Source
 from podlaw.progress import logged
@@ -83,12 +84,9 @@ class Renderer:
     def _charts(self) -> dict[str, list[Path]]:
         """The charts of the repository by name, without the copies inside of other charts."""
         listings = (walk(root, {CHART}, self._settings.excludes) for root in set(self._roots))
-        charts: dict[str, list[Path]] = {}
-        for folder in sorted({file.parent for listing in listings for file in listing.files}):
-            if not is_subchart(folder):
-                name = str(self._files.mapping(folder / CHART).get("name"))
-                charts.setdefault(name, []).append(folder)
-        return charts
+        folders = sorted({file.parent for listing in listings for file in listing.files})
+        charts = (folder for folder in folders if not is_subchart(folder))
+        return grouped(charts, key=lambda folder: str(self._files.mapping(folder / CHART).get("name")))
 
     def inputs(self, job: RenderJob) -> list[Path]:
         """Return the files and folders that a job reads."""

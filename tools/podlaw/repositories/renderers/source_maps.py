@@ -15,7 +15,7 @@ from typing import Any, Final, NamedTuple
 from podlaw.manifests.decoding.decoder import ManifestError, manifest_errors, text_of
 from podlaw.manifests.documents import FILE
 from podlaw.manifests.editing.positions import FieldPath, literal_block, locate
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import at, fields_at, text_at
 from podlaw.manifests.units.subjects import FieldInFile
 from podlaw.repositories.inputs.files import Files, documents_in
 
@@ -166,12 +166,7 @@ def _sibling_amounts(resources: Any, resource: str | int) -> Sequence[FieldPath]
         return []
     if not resources:
         return [()]  # `resources: {}` itself shows the place
-    siblings = [
-        (requirement, name)
-        for requirement, amounts in resources.items()
-        if isinstance(amounts, dict)
-        for name in amounts
-    ]
+    siblings = [(requirement, name) for requirement in resources for name in fields_at(resources, requirement)]
     return sorted(siblings, key=lambda keys: keys[1] != resource)
 
 

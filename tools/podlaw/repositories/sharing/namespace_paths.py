@@ -12,6 +12,7 @@ from collections.abc import Container, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
 from podlaw.manifests.reach.folder_names import ENVIRONMENTS, environments_in, find_common_prefix, split_path
 from podlaw.manifests.units.contents import Documents
@@ -92,11 +93,8 @@ def _locate_workloads(units: Units) -> dict[str, list[Workload]]:
     for unit in units.rendered:
         workloads += (Workload(unit.name, unit.name, unit, item) for item in unit.subjects)
 
-    by_namespace = defaultdict(list)
-    for workload in workloads:
-        if workload.subject.kind not in LIMITING:
-            by_namespace[workload.subject.namespace].append(workload)
-    return by_namespace
+    without_constraints = (workload for workload in workloads if workload.subject.kind not in LIMITING)
+    return grouped(without_constraints, key=lambda workload: workload.subject.namespace)
 
 
 def _locate_constraints(
