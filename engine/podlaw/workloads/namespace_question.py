@@ -4,9 +4,9 @@ A Deployment is sent with the verdict on its Pod template, from which the rules 
 quota. If it updates an existing Deployment, the stored one is sent in the same way, so that only the difference counts.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.objects.stored_pods import is_stored
@@ -50,9 +50,13 @@ class NamespaceQuestion(NamedTuple):
             request.ClearField("facets")  # the resized Pods are further conclusions
         return self.ask(request).verdict
 
-    def admit(self, subject: Subject) -> pb.Verdict | None:
+    def admit(self, subject: Subject, facets: Sequence[str] = ()) -> pb.Verdict | None:
         """Return the verdict of admission on a Pod or claim; None if the request has errors."""
-        return self._try_admission(subject, self.state.inputs_for_creation(subject))
+        options = pb.EvaluateRequest(kubernetes=self.kubernetes, facets=facets)
+        try:
+            return self.ask(request_for(subject, self.state.inputs_for_creation(subject), options)).verdict
+        except RefusedQuestion:
+            return None
 
     def _list_replacements(self) -> list[dict[str, str]]:
         """Return the usage of the Pods that replace running ones, unless a member brings them along as new."""
@@ -114,17 +118,8 @@ class NamespaceQuestion(NamedTuple):
             return None
         if not verdict.conclusions.annotation:  # LimitRanger annotates each Pod that gets a default
             return verdict
-        empty_cluster = ClusterState()
-        return self._try_admission(subject, empty_cluster.inputs_for_creation(subject), facets=["annotation"])
-
-    def _try_admission(
-        self, subject: Subject, inputs: Mapping[str, Any], facets: Sequence[str] = ()
-    ) -> pb.Verdict | None:
-        options = pb.EvaluateRequest(kubernetes=self.kubernetes, facets=facets)
-        try:
-            return self.ask(request_for(subject, inputs, options)).verdict
-        except RefusedQuestion:
-            return None
+        in_empty_cluster = self._replace(state=ClusterState())
+        return in_empty_cluster.admit(subject, facets=["annotation"])
 
 
 def _stand_in(subject: Subject) -> pb.NamespaceObject:

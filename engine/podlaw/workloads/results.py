@@ -110,7 +110,8 @@ def _object_notice(answer: Answer, text: str, name: str) -> Notice:
 
 def input_results(documents: Documents) -> Iterator[Result]:
     """Yield the errors and warnings about the input, and the parts of it that were not checked."""
-    yield from (Result(Level.ERROR, _error_notice(ReadError.of(error))) for error in documents.errors)
+    for error in map(ReadError.of, documents.errors):
+        yield Result(Level.ERROR, Notice("", error, error.file, error.line, error.column, name=_UNREADABLE))
     yield from (Result(Level.WARNING, notice) for notice in input_warnings(documents))
     for notice in documents.unchecked:
         name = notice.name if notice.fails else _NOT_CHECKED
@@ -122,10 +123,6 @@ def finding_text(answer: Answer, finding: pb.Finding) -> str:
     """Return what is wrong, and the fix."""
     changes = fix_text(answer, own_changes(finding, answer.findings))
     return ". ".join((labelled(finding), *map(str, fix_advice(changes, [finding]))))
-
-
-def _error_notice(error: ReadError) -> Notice:
-    return Notice("", error, error.file, error.line, error.column, name=_UNREADABLE)
 
 
 def is_clean(answers: Sequence[Answer], documents: Documents) -> bool:

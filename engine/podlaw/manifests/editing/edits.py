@@ -210,17 +210,14 @@ class _Editor:
         # The first entry may span several lines, so the new ones go before it.
         return self._make_edit(begin, begin, f"{lines[indent:]}{' ' * indent}")
 
-    def _format_key(self, key: str) -> str:
-        return json.dumps(key) if self._is_json else key
-
     def _format_flow(self, value: Any) -> str:
-        """Return a value on one line, such as ``{cpu: 1}``."""
+        """Return a key or a value on one line, such as ``{cpu: 1}``."""
         if isinstance(value, dict):
             return "{" + ", ".join(self._format_pairs(value)) + "}"
         return json.dumps(value) if self._is_json else str(value)
 
     def _format_pairs(self, entries: Mapping[str, Any]) -> list[str]:
-        return [f"{self._format_key(key)}: {self._format_flow(value)}" for key, value in entries.items()]
+        return [f"{self._format_flow(key)}: {self._format_flow(value)}" for key, value in entries.items()]
 
 
 def _format_block(entries: Mapping[str, Any], indent: str) -> str:

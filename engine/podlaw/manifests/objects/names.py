@@ -1,6 +1,7 @@
 """Names objects as people do: a Pod has the name of the workload that creates it."""
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any, Final, NamedTuple
@@ -43,10 +44,8 @@ def full_name(value: Any) -> str:
 def names_in_rules(pods: Iterable[Any]) -> list[str]:
     """Return the name that rules use for each Pod: with the namespace if the name alone is ambiguous."""
     identities = [namespace_and_name(pod) for pod in pods]
-    namespaces_by_name: dict[str, set[str]] = {}
-    for namespace, name in identities:
-        namespaces_by_name.setdefault(name, set()).add(namespace)
-    return [f"{namespace}/{name}" if len(namespaces_by_name[name]) > 1 else name for namespace, name in identities]
+    namespace_counts = Counter(name for _, name in set(identities))
+    return [f"{namespace}/{name}" if namespace_counts[name] > 1 else name for namespace, name in identities]
 
 
 def controller_references(value: Any) -> list[dict[str, Any]]:

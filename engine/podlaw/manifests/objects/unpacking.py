@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple
 from podlaw.manifests.files.kubelet_files import kubelet_kind
 from podlaw.manifests.json_path import ShapeError, text_at
 from podlaw.manifests.objects.kinds import Kinds
-from podlaw.manifests.objects.openshift import Templates, is_template
+from podlaw.manifests.objects.openshift import TEMPLATE, Templates, is_template
 from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.objects.unknown_kinds import describe_stray_objects
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE, INCOMPLETE, MissingConstraints, is_incomplete
@@ -57,7 +57,7 @@ class Unpacker:
             if is_incomplete(value) and not place.source.is_live:
                 yield _describe_incomplete_list(content, place)
         elif is_template(value):
-            yield from self._unpack_template(value, place, kind)
+            yield from self._unpack_template(value, place)
         else:
             yield SingleObject(value, place, kind)
 
@@ -71,12 +71,10 @@ class Unpacker:
         for index, item in enumerate(content.items):
             yield from self.unpack(item, place.item(index), content.kind)
 
-    def _unpack_template(
-        self, template: dict[str, Any], place: Place, kind: str
-    ) -> Iterator[SingleObject | ReadResult]:
+    def _unpack_template(self, template: dict[str, Any], place: Place) -> Iterator[SingleObject | ReadResult]:
         is_nested = "objects" in place.path
         if is_stored(template) or is_nested:  # OpenShift stores such a Template, and does not process it
-            yield ReadResult(skipped=kind)
+            yield ReadResult(skipped=TEMPLATE)
             return
         try:
             for index, value in enumerate(self._templates.objects(template)):

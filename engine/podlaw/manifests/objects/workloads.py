@@ -20,6 +20,7 @@ An ephemeral volume ``tmp`` of the same Pod gives the claim ``web-0-tmp``.
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
+from functools import partial
 from typing import Any, Final
 
 import msgspec
@@ -123,11 +124,13 @@ def _create_pod_and_claims(
     kind: ObjectKind, group: PodGroup, template: dict[str, Any], workload: Subject, owner: Owner
 ) -> Iterator[Subject]:
     """Yield the first Pod of a template, and the claims created with it."""
-    name = _require_name(workload)
+    name = workload.stored_name
+    if not name:
+        raise ShapeError("metadata.name is missing")
     if kind.is_built_in and kind.name in CONTROLLERS:
         controlled = CONTROLLERS[kind.name](name, workload.value)
     else:
-        controlled = Controlled(_name_prefix(name), (kind.api_versions[0], kind.name, name))
+        controlled = _of_plain_owner(kind.api_versions[0], kind.name, name, workload.value)
 
     pod_name = controlled.names.get("name", f"{name}-0")
     claims = _create_claims(workload, group, pod_name) if group.keys("claims") else []
@@ -176,12 +179,6 @@ def ephemeral_claims(pod: Subject) -> Iterator[Subject]:
             path = (*pod.path, "spec", "volumes", number, "ephemeral", "volumeClaimTemplate")
             claim = _create_claim(template, name, pod.namespace)
             yield replace(pod, kind=CLAIM, value=claim, owner=owner, path=path)
-
-
-def _require_name(owner: Subject) -> str:
-    if not owner.stored_name:
-        raise ShapeError("metadata.name is missing")
-    return owner.stored_name
 
 
 def _create_metadata(template: dict[str, Any], controlled: Controlled, owner: Subject) -> dict[str, Any]:
@@ -262,12 +259,8 @@ def _of_deployment(name: str, _: dict[str, Any]) -> Controlled:
     return Controlled(_name_prefix(replica_set), ("apps/v1", "ReplicaSet", replica_set), {"pod-template-hash": _HASH})
 
 
-def _of_replica_set(name: str, _: dict[str, Any]) -> Controlled:
-    return Controlled(_name_prefix(name), ("apps/v1", "ReplicaSet", name))
-
-
-def _of_replication_controller(name: str, _: dict[str, Any]) -> Controlled:
-    return Controlled(_name_prefix(name), ("v1", "ReplicationController", name))
+def _of_plain_owner(api_version: str, kind: str, name: str, _: dict[str, Any]) -> Controlled:
+    return Controlled(_name_prefix(name), (api_version, kind, name))
 
 
 def _of_daemon_set(name: str, _: dict[str, Any]) -> Controlled:
@@ -306,10 +299,10 @@ def _of_cron_job(name: str, cron_job: dict[str, Any]) -> Controlled:
 
 CONTROLLERS: Final[dict[str, Callable[[str, dict[str, Any]], Controlled]]] = {
     "Deployment": _of_deployment,
-    "ReplicaSet": _of_replica_set,
+    "ReplicaSet": partial(_of_plain_owner, "apps/v1", "ReplicaSet"),
     "DaemonSet": _of_daemon_set,
     "StatefulSet": _of_stateful_set,
-    "ReplicationController": _of_replication_controller,
+    "ReplicationController": partial(_of_plain_owner, "v1", "ReplicationController"),
     "Job": _of_job,
     "CronJob": _of_cron_job,
 }

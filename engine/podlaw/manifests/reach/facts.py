@@ -13,6 +13,7 @@ from collections import defaultdict
 from collections.abc import Hashable, Iterable
 from functools import cache
 
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE, may_be_same
 from podlaw.manifests.problems.variables import VARIABLE
 from podlaw.manifests.reach.clusters import are_apart
@@ -33,9 +34,7 @@ class Reach:
         for constraint in constraints:
             self.constraints[constraint.position.namespace].append(constraint)
             self._certain_clusters[constraint.position.namespace, constraint.content] |= constraint.certain_clusters
-        self.workloads: dict[str, list[Workloads]] = defaultdict(list)
-        for group in workloads:
-            self.workloads[group.position.namespace].append(group)
+        self.workloads = grouped(workloads, key=lambda group: group.position.namespace)
 
         self._variable_namespaces = list(filter(VARIABLE.search, self.constraints))
         self.candidates = cache(self._find_candidates)

@@ -195,10 +195,8 @@ class Documents:
         """Yield each remark once, and one note about LimitRanges and ResourceQuotas that apply to no object."""
         for remark, count in Counter(self.remarks).items():
             yield remark if count == 1 else f"{remark} ({count} times)"
-        if unused := find_certainly_unused(self.unused_constraints, self.used_namespaces):
-            yield self._describe_unused(unused)
-
-    def _describe_unused(self, constraints: list[Subject]) -> str:
-        if len(constraints) == 1 and not self.members:
-            return describe_unused(constraints[0], self.used_namespaces, self.state.objects)
-        return summarize_unused(constraints, has_several_units=bool(self.members))
+        unused = find_certainly_unused(self.unused_constraints, self.used_namespaces)
+        if len(unused) == 1 and not self.members:
+            yield describe_unused(unused[0], self.used_namespaces, self.state.objects)
+        elif unused:
+            yield summarize_unused(unused, has_several_units=bool(self.members))

@@ -90,7 +90,8 @@ class RollingUpdate:
         """Return the clusters in which the update can begin, after its workload has the new number of replicas."""
         clusters = [self._start]
         existing = _count_pods(self._start)
-        for _ in range(min(existing - self._replicas, _count_old_pods(self._start))):
+        old_count = sum(len(host.old_pods) for host in self._start)
+        for _ in range(min(existing - self._replicas, old_count)):
             clusters = self._keep_tightest(after for cluster in clusters for after in _stop_old_pod(cluster))
 
         # Further old Pods would be stopped again before they are ready.
@@ -188,10 +189,6 @@ def _swap(cluster: _Cluster, before: Host, after: Host) -> _Cluster:
 
 def _fits(requests: Amounts, free: Amounts) -> bool:
     return all(map(le, requests, free, strict=False))
-
-
-def _count_old_pods(cluster: _Cluster) -> int:
-    return sum(len(host.old_pods) for host in cluster)
 
 
 def _count_pods(cluster: _Cluster) -> int:
