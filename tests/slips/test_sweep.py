@@ -6,6 +6,7 @@ import re
 from pathlib import Path
 
 import pytest
+import yaml
 
 from podlaw.webhook import reviewer
 from tests.rule_folders import write
@@ -86,3 +87,16 @@ def test_a_sample_of_slips(sweep, scene):
 def test_all_slips(sweep, scene):
     faults = sweep(scene, slips_of(scene), os.environ.get("SEED", "1"))
     assert not faults, "\n".join(faults)
+
+
+@pytest.mark.parametrize(("api_version", "is_checked"), [("v1", True), ("2024", False)])
+def test_advice_after_a_death_says_if_a_malformed_pod_hides_the_room_on_its_node(
+    podlaw, tmp_path, monkeypatch, api_version, is_checked
+):
+    files = valid_files("deaths")
+    first, *others = yaml.safe_load_all(files["pods.yaml"])
+    write(tmp_path, files | {"pods.yaml": yaml.safe_dump_all([first | {"apiVersion": api_version}, *others])})
+    monkeypatch.chdir(tmp_path)
+
+    ran = podlaw("evaluate", "-f", "pods.yaml", "events.yaml", "node.yaml")
+    assert ("This change was not checked" not in " ".join(ran.out.split())) is is_checked, ran.out

@@ -26,7 +26,7 @@ from podlaw.messages.requests.request_builder import request_with
 from podlaw.messages.responses.findings import explains, labelled
 from podlaw.messages.responses.topics import NO_ROOM, topic_of
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Ask, read_conclusion
+from podlaw.workloads.answer import Answer, Ask, RefusedQuestion, read_conclusion
 from podlaw.workloads.namespace_answers import with_namespaces
 from podlaw.workloads.namespace_request import AMOUNTS
 from podlaw.workloads.single_objects import single_answers
@@ -61,6 +61,12 @@ class WorkloadTrials:
 
         Otherwise return the advice with notes. It gets a ``template`` to patch only if the namespace admits the change.
         """
+        try:
+            return self._try_out(advice, old_pod, origin, unit)
+        except RefusedQuestion as error:  # a Pod or Node is malformed
+            return replace(advice, notes=(f"This change was not checked: {error}",))
+
+    def _try_out(self, advice: Advice, old_pod: Any, origin: PodSource, unit: Documents) -> Advice | None:
         answer = self._evaluate_change(advice.proposals, origin, unit)
         if answer is None:
             return replace(advice, notes=("This change was not checked: the workload has no Pod to evaluate",))
