@@ -295,11 +295,15 @@ class TestProcessIds:
 
 class TestHostPath:
     def test_the_volume_is_named(self, guest):
+        def shows_usage_outside_pods():
+            return re.search(r"outside\s+Pods", why(guest, "deployment/neighbour", "-n", "default"))
+
         hog = pod("hog", program(run="fallocate -l 750M /out/f", mounts=["out"]))
         hog["spec"]["volumes"] = [{"name": "out", "hostPath": {"path": "/var/out", "type": "DirectoryOrCreate"}}]
         try:
-            about_pod, about_node = exhaust(guest, hog, "disk-pressure")
+            _, about_node = exhaust(guest, hog, "disk-pressure")
+            # That figure is unknown while an evicted Pod has lost its statistics, but still counts as ready.
+            guest.wait("the usage outside Pods is shown", shows_usage_outside_pods)
         finally:
             guest.shell("rm -r /var/out")
-        assert "outside Pods" in about_pod
         assert "/var/out of Pod default/hog" in about_node
