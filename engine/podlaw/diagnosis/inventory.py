@@ -1,7 +1,6 @@
 """The objects of a cluster. Each list is read at most once, however many workloads need it."""
 
 import json
-from collections import defaultdict
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -12,6 +11,7 @@ from typing import Any, Final
 from podlaw.cluster.connection import Connection
 from podlaw.cluster.errors import ClusterError, UnreadableError
 from podlaw.cluster.resources import NAMED, NODES, Resource
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.files.kubelet_files import CONFIGURATION, SUMMARY
 from podlaw.manifests.json_path import items_at, text_at
 from podlaw.manifests.objects.names import controller_references
@@ -73,11 +73,8 @@ class Listing:
     @cached_property
     def by_controller(self) -> dict[str, list[Any]]:
         """The objects by the UID of their controller, the newest first."""
-        index = defaultdict(list)
-        for item in sorted(self.items, key=lambda item: (created_at(item), name_of(item)), reverse=True):
-            if controller := controller_of(item):
-                index[controller].append(item)
-        return dict(index)
+        newest_first = sorted(self.items, key=lambda item: (created_at(item), name_of(item)), reverse=True)
+        return dict(grouped(filter(controller_of, newest_first), key=controller_of))
 
 
 class Inventory:

@@ -147,7 +147,8 @@ def _find_fits(
     shared: dict[str, pb.PodOnNode] = {}
 
     for node in nodes:
-        if may_share and _is_empty(node):
+        is_empty = not (node.state.pods or node.state.summary or node.state.metrics)
+        if may_share and is_empty:
             key = _describe(node)
             # An unknown fit may come from a damaged field that the other Nodes do not have.
             if key not in shared or shared[key].fit.fits == pb.DECISION_UNKNOWN:
@@ -156,10 +157,6 @@ def _find_fits(
         else:
             result = try_on(node)
         yield pb.PodOnNode(node_name=node.name, fit=result.fit, cgroup=result.cgroup)
-
-
-def _is_empty(node: Node) -> bool:
-    return not (node.state.pods or node.state.summary or node.state.metrics)
 
 
 def _describe(node: Node) -> str:
