@@ -100,6 +100,23 @@ def test_a_pod_that_one_order_of_the_limit_ranges_rejects(verdict, step, cpu, ex
     assert verdict({}, [deployment(container(requests={"cpu": cpu})), *ranges[::step]]) == expected
 
 
+@pytest.mark.parametrize("step", [1, -1], ids=["lower default first", "higher default first"])
+@pytest.mark.parametrize("namespaces", [["shop"], ["shop", "blog"]], ids=["one namespace", "two namespaces"])
+@pytest.mark.parametrize(
+    ("requested", "hard", "expected"),
+    [
+        ("64Mi", "1Gi", (1, "not checked")),  # three replicas with the higher default exceed the quota
+        ("256Mi", "1536Mi", (1, "not checked")),  # the request is above the lower default limit
+        ("64Mi", "1536Mi", (0, "admitted")),
+    ],
+)
+def test_limit_ranges_that_may_apply_count_in_every_order(verdict, step, namespaces, requested, hard, expected):  # noqa: PLR0913, PLR0917
+    ranges = [limit_range("a", default={"memory": "128Mi"}), limit_range("b", default={"memory": "512Mi"})]
+    constraints = [*ranges[::step], budget({"limits.memory": hard})]
+    workload = within("", deployment(container(requests={"memory": requested}), replicas=3))
+    assert verdict({}, [workload, *(within(name, item) for name in namespaces for item in constraints)]) == expected
+
+
 def autoscaler(name, least):
     target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
     spec = {"scaleTargetRef": target, "minReplicas": least, "maxReplicas": 9}
