@@ -117,6 +117,20 @@ def test_limit_ranges_that_may_apply_count_in_every_order(verdict, step, namespa
     assert verdict({}, [workload, *(within(name, item) for name in namespaces for item in constraints)]) == expected
 
 
+@pytest.mark.parametrize("step", [1, -1], ids=["higher limit first", "lower limit first"])
+@pytest.mark.parametrize(("requested", "expected"), [("256Mi", (1, "not checked")), ("128Mi", (0, "admitted"))])
+def test_a_request_and_a_limit_may_come_from_any_two_of_three_limit_ranges(verdict, step, requested, expected):
+    ranges = [
+        limit_range("a", defaultRequest={"memory": requested}),
+        limit_range("b", default={"memory": "512Mi"}),
+        limit_range("c", default={"memory": "128Mi"}),
+    ]
+    # The first workload has its own amounts, so that its trial passes before the second one has its turn.
+    workloads = [deployment(container(limits={"memory": "1Gi"}), name="api"), deployment()]
+    objects = [*(within("", workload) for workload in workloads), *ranges[::step], budget({"pods": "9"})]
+    assert verdict({}, objects) == expected
+
+
 def autoscaler(name, least):
     target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
     spec = {"scaleTargetRef": target, "minReplicas": least, "maxReplicas": 9}
