@@ -131,6 +131,24 @@ def test_a_request_and_a_limit_may_come_from_any_two_of_three_limit_ranges(verdi
     assert verdict({}, objects) == expected
 
 
+@pytest.mark.parametrize("step", [1, -1], ids=["lower default first", "higher default first"])
+@pytest.mark.parametrize("namespace", ["shop", ""], ids=["its own", "without a namespace"])
+@pytest.mark.parametrize(("replicas", "memory", "status"), [(3, "1Gi", 1), (1, "256Mi", 1), (3, "1536Mi", 0)])
+def test_hiding_the_warning_about_defaults_hides_no_shortage(verdict, step, namespace, replicas, memory, status):  # noqa: PLR0913, PLR0917
+    settings = "ignore: [{finding: default-limits/order-of-the-limitranges-decides, reason: known}]"
+    ranges = [limit_range("a", default={"memory": "128Mi"}), limit_range("b", default={"memory": "512Mi"})]
+    objects = [within(namespace, deployment(replicas=replicas)), budget({"limits.memory": memory}), *ranges[::step]]
+    assert verdict({"podlaw.yaml": settings}, objects)[0] == status
+
+
+@pytest.mark.parametrize("step", [1, -1], ids=["lower default first", "higher default first"])
+@pytest.mark.parametrize(("memory", "status"), [("256Mi", 1), ("64Mi", 0)])
+def test_a_variable_for_cpu_hides_no_order_that_rejects_the_memory(verdict, step, memory, status):
+    ranges = [limit_range("a", default={"memory": "128Mi"}), limit_range("b", default={"memory": "512Mi"})]
+    workload = within("", deployment(container(requests={"memory": memory, "cpu": "${CPU}"})))
+    assert verdict({}, [workload, *ranges[::step]])[0] == status
+
+
 def autoscaler(name, least):
     target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
     spec = {"scaleTargetRef": target, "minReplicas": least, "maxReplicas": 9}
