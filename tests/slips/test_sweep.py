@@ -99,4 +99,5 @@ def test_advice_after_a_death_says_if_a_malformed_pod_hides_the_room_on_its_node
     monkeypatch.chdir(tmp_path)
 
     ran = podlaw("evaluate", "-f", "pods.yaml", "events.yaml", "node.yaml")
-    assert ("This change was not checked" not in " ".join(ran.out.split())) is is_checked, ran.out
+    ending = "Change the manifest of the Pod" if is_checked else "This change was not checked"
+    assert f"set requests.memory: 512Mi. {ending}" in " ".join(ran.out.split())

@@ -64,7 +64,7 @@ class WorkloadTrials:
         try:
             return self._try_out(advice, old_pod, origin, unit)
         except RefusedQuestion as error:  # a Pod or Node is malformed
-            return replace(advice, notes=(f"This change was not checked: {error}",))
+            return replace(advice, notes=(f"This change was not checked: {error}. Correct that Pod or Node.",))
 
     def _try_out(self, advice: Advice, old_pod: Any, origin: PodSource, unit: Documents) -> Advice | None:
         answer = self._evaluate_change(advice.proposals, origin, unit)
