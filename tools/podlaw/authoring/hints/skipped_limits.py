@@ -50,7 +50,7 @@ class _Cap(NamedTuple):
         return f"{self.total.tree} is present and " if self.applies_if else f"{self.total.tree} is absent or "
 
     def insert_test(self, unlimited: str, condition: str) -> str:
-        """Return a condition with the test ``unlimited`` in front of this cap, and of its guard. For example::
+        """Return a condition with the test ``unlimited`` in front of this cap, and of its guard. For example:
 
         most > 4Gi                       (unlimited) or most > 4Gi
         most is present and most > 4Gi   (unlimited) or (most is present and most > 4Gi)
