@@ -72,6 +72,13 @@ rules:
       podMetadata: {annotations: {linkerd.io/inject: enabled, config.linkerd.io/proxy-cpu-request: 250m}}
       limitRanges.0.spec: {limits: [{type: Container, default: {cpu: 250m}}]}
     silent: true
+  - about: the sidecar has a limit of its own, so it gets no default
+    given:
+      template: {quotaUsage: {}}
+      podMetadata:
+        annotations: {linkerd.io/inject: enabled, config.linkerd.io/proxy-cpu-request: 251m, config.linkerd.io/proxy-cpu-limit: 500m}
+      limitRanges.0.spec: {limits: [{type: Container, default: {cpu: 250m}}]}
+    silent: true
   - about: pod-level requests must cover those of all containers
     given:
       template: {quotaUsage: {}}

@@ -21,6 +21,13 @@ rules:
         - {name: setup, resources: {requests: {memory: 1Gi}, limits: {memory: 1Gi}}}
         - {name: after, restartPolicy: Always, resources: {requests: {memory: 10Mi}}}
     concludes: {nextRequests: 2148Mi, nextLimits: 2Gi}
+  - about: a request that the template lacks is added again
+    given:
+      death: {reason: OOMKilled, container: app}
+      resources: {requests: {memory: 512Mi}, limits: {memory: 512Mi}}
+      second: {resources: {requests: {memory: 256Mi}}}
+      template: {containers: [{name: app, resources: {requests: {memory: 512Mi}, limits: {memory: 512Mi}}}, {name: second}]}
+    concludes: {nextRequests: 1280Mi, nextLimits: 1Gi}
   - {about: no proposal, given: {death: {container: app, reason: Error}, app: {}}, silent: true}
 
 - name: raise with the containers

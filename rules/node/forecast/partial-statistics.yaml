@@ -109,6 +109,22 @@ rules:
     - >-
       the node is short of ephemeral-storage, and the statistics of Pod web lack usedBytes of container app, so the Pod may be evicted
       sooner than podlaw says; add what is missing
+  - about: only one of two volumes has a count of its inodes
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.inodesFree: "2"}}
+      measured: {fs: {inodesFree: 1, inodes: 20}}
+      first: {spec: {volumes: [{name: cache, emptyDir: {}}, {name: scratch, emptyDir: {}}]}}
+      second: {}
+      statistics:
+        containers: [{name: app, rootfs: {inodesUsed: 1}}]
+        volume: [{name: cache, usedBytes: 1, inodesUsed: 1}, {name: scratch, usedBytes: 1}]
+      secondStatistics: {containers: [{name: app, rootfs: {inodesUsed: 9}}]}
+    warns:
+    - >-
+      the node is short of inodes, and the statistics of Pod web lack inodesUsed of volume scratch, so the Pod may be evicted
+      sooner than podlaw says; add what is missing
   - about: without a shortage, the order decides nothing
     question: outlook
     given:
