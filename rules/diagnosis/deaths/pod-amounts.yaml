@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: pod-amounts
-version: 0.1.0
+version: 0.1.1
 about: The pod-level memory request and limit have to cover those of the containers, so they grow with the proposals for these.
 
 rules:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: partial-statistics
-version: 0.1.1
+version: 0.1.2
 about: >-
   The summary has an entry for a Pod, but the entry lacks a part. The kubelet counts such a part as 0. If the summary was trimmed or
   written by hand, however, the real kubelet knows more, and may evict the Pod.
