@@ -149,6 +149,53 @@ def test_a_variable_for_cpu_hides_no_order_that_rejects_the_memory(verdict, step
     assert verdict({}, [workload, *ranges[::step]])[0] == status
 
 
+@pytest.mark.parametrize("namespace", ["shop", ""], ids=["its own", "without a namespace"])
+@pytest.mark.parametrize(("memory", "status"), [("1Gi", 1), ("1536Mi", 0)])
+def test_switching_off_the_warning_about_defaults_hides_no_shortage(repository, namespace, memory, status):
+    policy = {
+        "policy": "acme",
+        "version": "1.0.0",
+        "extends": "kubernetes-resources >=0.1.0 <1.0.0",
+        "switch off": {"default-limits/order-of-the-limitranges-decides": "known"},
+    }
+    ranges = [limit_range("a", default={"memory": "128Mi"}), limit_range("b", default={"memory": "512Mi"})]
+    objects = [within(namespace, deployment(replicas=3)), budget({"limits.memory": memory}), *ranges]
+    files = {"house/policy.yaml": yaml.safe_dump(policy), "web.yaml": yaml.safe_dump_all(objects)}
+    assert repository(files, "-f", "web.yaml", "--rules", "house").status == status
+
+
+def test_an_outdated_default_of_a_running_pod_is_no_doubt_about_the_order(verdict):
+    amounts = {"cpu": "100m", "memory": "1Gi"}
+    metadata = {
+        "name": "web-abc-1",
+        "namespace": "shop",
+        "uid": "1",
+        "annotations": {
+            "kubernetes.io/limit-ranger": "LimitRanger plugin set: "
+            "memory request for container app; memory limit for container app"
+        },
+        "ownerReferences": [
+            {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-abc", "uid": "2", "controller": True}
+        ],
+    }
+    spec = {"nodeName": "n1", "containers": [container(requests=amounts, limits=amounts)]}
+    running = {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec, "status": {"phase": "Running"}}
+    ranges = [
+        limit_range("a", default={"memory": "256Mi", "cpu": "100m"}, max={"memory": "512Mi"}),
+        limit_range("b", default={"cpu": "200m"}),
+    ]
+    assert verdict({}, [running, *ranges, budget({"pods": "10"})]) == (0, "admitted")
+
+
+def test_a_shortage_of_its_own_quota_hides_no_order_that_rejects_a_workload(repository):
+    web = deployment(container(requests={"memory": "256Mi", "cpu": "${CPU}"}))
+    api = deployment(container(limits={"memory": "64Mi"}), name="api", replicas=5)
+    ranges = [limit_range("a", default={"memory": "512Mi"}), limit_range("b", default={"memory": "128Mi"})]
+    objects = [*(within("", item) for item in (web, api, budget({"pods": "3"}))), *ranges]
+    ran = repository({"web.yaml": yaml.safe_dump_all(objects)})
+    assert "more than its limit of 128Mi" in " ".join(ran.out.split())
+
+
 def autoscaler(name, least):
     target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
     spec = {"scaleTargetRef": target, "minReplicas": least, "maxReplicas": 9}
