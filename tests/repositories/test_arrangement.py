@@ -196,6 +196,15 @@ def test_a_shortage_of_its_own_quota_hides_no_order_that_rejects_a_workload(repo
     assert "more than its limit of 128Mi" in " ".join(ran.out.split())
 
 
+@pytest.mark.parametrize("step", [1, -1], ids=["lower default first", "higher default first"])
+@pytest.mark.parametrize(("memory", "expected"), [("2Gi", (1, "rejected")), ("2560Mi", (0, "admitted"))])
+def test_charts_that_share_a_quota_need_room_in_every_order(verdict, step, memory, expected):
+    api = deployment(container(limits={"memory": "256Mi"}), name="api", replicas=2)
+    ranges = [limit_range("a", default={"memory": "512Mi"}), limit_range("b", default={"memory": "1Gi"})]
+    files = charts(api, deployment(name="db", replicas=2))
+    assert verdict(files, [*ranges[::step], budget({"limits.memory": memory})]) == expected
+
+
 def autoscaler(name, least):
     target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
     spec = {"scaleTargetRef": target, "minReplicas": least, "maxReplicas": 9}
