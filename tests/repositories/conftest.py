@@ -1,5 +1,6 @@
 """A repository as the current folder, and the real Helm and Kustomize for tests marked `renderers`."""
 
+import json
 import os
 import shutil
 from pathlib import Path
@@ -32,6 +33,19 @@ def repository(podlaw, tmp_path, monkeypatch):
         return podlaw(*command.split(), *(() if "-f" in arguments else ("-f", ".")), *arguments)
 
     return run
+
+
+@pytest.fixture
+def verdict(repository):
+    """Return the status and outcome for some fixed files, and for further files with these lists of objects."""
+
+    def ask(fixed, *files):
+        shutil.rmtree(Path("plain"), ignore_errors=True)
+        plain = {f"plain/{number}.yaml": yaml.safe_dump_all(objects) for number, objects in enumerate(files)}
+        ran = repository(fixed | plain, "-o", "json")
+        return ran.status, json.loads(ran.out)["outcome"]
+
+    return ask
 
 
 def built(folder, root):

@@ -1,47 +1,18 @@
 """A verdict depends on the objects alone: not on their order, their files, or an object of another namespace."""
 
-import json
 import os
 import random
-import shutil
-from pathlib import Path
 
 import pytest
 import yaml
 
-from tests.builders import container, deployment, limit_range, manifest, quota, within
+from tests.builders import container, deployment, limit_range, within
 from tests.repetition import long_except
-from tests.repositories.manifests import CHART
+from tests.repositories.quotas import autoscaler, budget, charts
 
 SEED = int(os.environ.get("SEED", "1"))
 
 pytestmark = pytest.mark.usefixtures("rendered")
-
-
-def budget(hard, name="budget"):
-    return {key: value for key, value in quota(hard, name=name).items() if key != "status"}
-
-
-def charts(*workloads):
-    """Return a chart for each workload."""
-    files = {}
-    for workload in workloads:
-        folder = workload["metadata"]["name"]
-        files |= {f"{folder}/Chart.yaml": CHART, f"{folder}/templates/web.yaml": yaml.safe_dump(workload)}
-    return files
-
-
-@pytest.fixture
-def verdict(repository):
-    """Return the status and outcome for some fixed files, and for further files with these lists of objects."""
-
-    def ask(fixed, *files):
-        shutil.rmtree(Path("plain"), ignore_errors=True)
-        plain = {f"plain/{number}.yaml": yaml.safe_dump_all(objects) for number, objects in enumerate(files)}
-        ran = repository(fixed | plain, "-o", "json")
-        return ran.status, json.loads(ran.out)["outcome"]
-
-    return ask
 
 
 @pytest.mark.parametrize("step", [1, -1], ids=["LimitRange first", "quota first"])
@@ -203,12 +174,6 @@ def test_charts_that_share_a_quota_need_room_in_every_order(verdict, step, memor
     ranges = [limit_range("a", default={"memory": "512Mi"}), limit_range("b", default={"memory": "1Gi"})]
     files = charts(api, deployment(name="db", replicas=2))
     assert verdict(files, [*ranges[::step], budget({"limits.memory": memory})]) == expected
-
-
-def autoscaler(name, least):
-    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
-    spec = {"scaleTargetRef": target, "minReplicas": least, "maxReplicas": 9}
-    return manifest("HorizontalPodAutoscaler", name, "autoscaling/v2", spec=spec)
 
 
 @pytest.mark.parametrize("step", [1, -1], ids=["lower minimum first", "higher minimum first"])

@@ -11,7 +11,8 @@ here the Pod template, the LimitRange and the quota, gets an answer, which passe
 5. :mod:`double_counting` and :mod:`constraint_trials` deal with what files alone cannot show about the cluster.
 6. :mod:`statuses` adds what the status of an exported object reports.
 7. :mod:`unknown_creators` adds the objects whose Pods are unknown.
-8. :mod:`failures` marks the doubts that fail the run, and :mod:`past_objects` exempts what has ended.
+8. :mod:`failures` marks the doubts that fail the run, and :mod:`order_trials` adds those of other orders.
+9. :mod:`past_objects` exempts what has ended.
 
 :mod:`verdict` then derives the verdict on the whole set from these answers.
 """
@@ -26,9 +27,10 @@ from podlaw.manifests.units.subjects import Subject
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, Client, RefusedQuestion
 from podlaw.workloads.constraint_trials import with_constraint_trials
-from podlaw.workloads.double_counting import with_double_counting_notes
+from podlaw.workloads.double_counting import allow_for_double_counting
 from podlaw.workloads.failures import mark_failures
 from podlaw.workloads.namespace_answers import with_namespaces
+from podlaw.workloads.order_trials import with_order_trials
 from podlaw.workloads.owned_pods import count_owned_pods
 from podlaw.workloads.past_objects import without_past_failures
 from podlaw.workloads.placing.placement import with_nodes
@@ -75,8 +77,14 @@ def answers(  # noqa: PLR0913 - the options are named
         placed = with_nodes(alone, sent, ask, node, report=report, wanted=wanted) if places_pods else alone
         return with_namespaces(placed, sent, ask)
 
-    def evaluate_for_other_tool(sent: Documents) -> Iterator[Answer]:
+    def evaluate_again(sent: Documents) -> Iterator[Answer]:
         return evaluate_together(single_answers(sent, wanted, ask, node=node), sent, report=None)
+
+    def count_once(results: Iterable[Answer], sent: Documents) -> list[Answer]:
+        return list(results) if knows_cluster else allow_for_double_counting(results, sent, evaluate_again)
+
+    def judge_again(sent: Documents) -> list[Answer]:
+        return mark_failures(count_once(evaluate_again(sent), sent), sent, client.has_rejecting_house_rules)
 
     objects = (item for unit in documents.units for item in unit.state.objects)
     has_running_pods = not knows_cluster and any(map(is_running, objects))
@@ -85,10 +93,8 @@ def answers(  # noqa: PLR0913 - the options are named
 
     singles = observe(single_answers(tools.applied, wanted, ask, later, node))
     together = evaluate_together(singles, tools.applied, report)
-    results = tools.compare(together, evaluate_for_other_tool)
-    if not knows_cluster:
-        results = with_double_counting_notes(results, counted)
-    results = with_constraint_trials(results, tools.applied, client)
+    compared = count_once(tools.compare(together, evaluate_again), tools.applied)
+    results = with_constraint_trials(compared, tools.applied, client)
     reported = with_statuses(results, counted, ask, explains_deaths=not knows_cluster)
 
     def has_other_limits(namespace: str) -> bool:
@@ -96,7 +102,8 @@ def answers(  # noqa: PLR0913 - the options are named
         return is_unread or client.has_rejecting_house_rules()
 
     note_unknown_creators(documents, has_other_limits)
-    return list(without_past_failures(mark_failures(reported, documents, client.has_rejecting_house_rules)))
+    marked = mark_failures(reported, documents, client.has_rejecting_house_rules)
+    return list(without_past_failures(list(with_order_trials(marked, tools.applied, client, judge_again))))
 
 
 def _with_running_pods(documents: Documents, wanted: pb.EvaluateRequest, ask: Ask) -> Documents:

@@ -4,7 +4,7 @@ If two charts deploy to the namespace ``shop``, they compete for its quota. So t
 without ``shop``, and ``shop`` with the objects of both.
 """
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import NamedTuple
@@ -48,8 +48,23 @@ def scopes(documents: Documents) -> Iterator[Scope]:
         yield Scope(_join_units(namespace), namespace.units)
 
 
+def select_namespaces(documents: Documents, namespaces: set[str]) -> Documents:
+    """Return a copy with only some namespaces. Evaluating it adds no count or remark to the original."""
+    others = {item.namespace for unit in documents.units for item in (*unit.subjects, *unit.state.objects)} - namespaces
+    selected = documents.with_units(lambda unit: _exclude_namespaces(unit, others))
+    shared = [namespace for namespace in selected.shared_namespaces if namespace.name in namespaces]
+    return replace(selected, shared_namespaces=shared, skipped=Counter(), remarks=[], unchecked=[])
+
+
+def find_full_namespaces(answers: Iterable[Answer], documents: Documents) -> set[tuple[str, str]]:
+    """Return the unit and namespace of each answer that fails for a quota, and of the units that share that quota."""
+    full = {(answer.unit, answer.subject.namespace) for answer in answers if answer.fails_for_quota}
+    groups = ({(unit.name, name) for unit in units} for name, units in documents.shared_namespaces)
+    return full.union(*(group for group in groups if group & full))
+
+
 def _exclude_namespaces(unit: Documents, namespaces: Collection[str]) -> Documents:
-    objects = [subject for subject in unit.state.objects if subject.namespace not in namespaces]
+    objects = [item for item in unit.state.objects if item.namespace not in namespaces or item.kind == "Node"]
     subjects = [subject for subject in unit.subjects if subject.namespace not in namespaces]
     return unit.with_state(replace(unit.state, objects=objects), subjects)
 

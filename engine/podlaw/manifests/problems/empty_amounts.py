@@ -44,14 +44,9 @@ def as_sent_by_kubectl(subject: Subject) -> Subject:
 
 def documents_as_applied(documents: Documents, send: _Tool = as_applied) -> Documents:
     """Return documents without their empty amounts. The copy shares the remarks, warnings and counts."""
-    if not documents.members:
-        return documents.with_state(state_as_applied(documents.state, send), list(map(send, documents.subjects)))
-
-    units = {unit: documents_as_applied(unit, send) for unit in documents.units}
-    shared = [
-        namespace._replace(units=[units[unit] for unit in namespace.units]) for namespace in documents.shared_namespaces
-    ]
-    return replace(documents, members=list(units.values()), shared_namespaces=shared)
+    return documents.with_units(
+        lambda unit: unit.with_state(state_as_applied(unit.state, send), list(map(send, unit.subjects)))
+    )
 
 
 def state_as_applied(state: ClusterState, send: _Tool = as_applied) -> ClusterState:

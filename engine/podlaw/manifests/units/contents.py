@@ -16,7 +16,7 @@ and ``web/prod`` give:
 """
 
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final, NamedTuple
@@ -62,7 +62,7 @@ class DoubtfulConstraints(NamedTuple):
     reason_against_rejection: str = ""
     """If this is set, the reverse holds too: a rejected workload that the constraints would admit is not checked."""
     quota_users: Sequence[Subject] = ()
-    """The workloads that would share an added quota. If they do not all fit, none counts as admitted."""
+    """The objects that would share an added quota. If they do not all fit, no workload counts as admitted."""
 
 
 @dataclass(kw_only=True, eq=False)
@@ -141,6 +141,14 @@ class Documents:
     def with_state(self, state: ClusterState, subjects: list[Subject]) -> Documents:
         """Return a copy with other objects. It shares the remarks, warnings and counts."""
         return replace(self, state=state, subjects=subjects)
+
+    def with_units(self, change: Callable[[Documents], Documents]) -> Documents:
+        """Return a copy in which each unit is changed."""
+        if not self.members:
+            return change(self)
+        units = {unit: change(unit) for unit in self.members}
+        shared = [one._replace(units=[units[unit] for unit in one.units]) for one in self.shared_namespaces]
+        return replace(self, members=list(units.values()), shared_namespaces=shared)
 
     # What applies to its objects
 

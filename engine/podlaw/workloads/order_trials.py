@@ -1,0 +1,69 @@
+"""Evaluates a namespace again with each of its LimitRanges first, because Kubernetes applies them in random order.
+
+Suppose that the LimitRanges ``a`` and ``b`` have default limits of 128Mi and 512Mi, and that a quota allows 1Gi. Three
+replicas fit in the order of the files, but not if ``b`` comes first. So their Deployment is "not checked".
+"""
+
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from copy import deepcopy
+from dataclasses import replace
+from functools import partial
+
+from podlaw.analysis.orders import RANDOM_ORDER
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import LIMIT_RANGE
+from podlaw.messages.responses.findings import labelled
+from podlaw.workloads.answer import Answer, Client
+from podlaw.workloads.constraint_trials import Trials
+from podlaw.workloads.namespace_findings import is_shortage
+from podlaw.workloads.scopes import select_namespaces
+
+
+def with_order_trials(
+    answers: Sequence[Answer], documents: Documents, client: Client, evaluate: Callable[[Documents], Iterable[Answer]]
+) -> Iterator[Answer]:
+    """Yield the answers. One that fails only in another order fails as "not checked"."""
+    reasons: dict[tuple[str, str], str] = {}
+    for name, namespaces in _list_competitors(answers, documents, client).items():
+        reordered = select_namespaces(documents, namespaces).with_units(partial(_put_first, name, namespaces))
+        for trial in evaluate(reordered):
+            if trial.fails:
+                reasons.setdefault((trial.label, trial.subject.place), _explain(trial, name))
+
+    for answer in answers:
+        if reasons and not answer.fails and (reason := reasons.get((answer.label, answer.subject.place))):
+            yield replace(answer, why_not_checked=reason, doubt=RANDOM_ORDER.finding, fails_for_doubt=True)
+        else:
+            yield answer
+
+
+def _list_competitors(answers: Iterable[Answer], documents: Documents, client: Client) -> dict[str, set[str]]:
+    """Return the name of each LimitRange that may set other defaults if it comes first, with its namespaces."""
+    units = {unit.name: unit for unit in documents.units}
+    samples = {(answer.unit, answer.subject.namespace): answer for answer in answers if len(answer.limit_ranges) > 1}
+    competitors = defaultdict(set)
+    for (unit, namespace), answer in samples.items():
+        kubernetes = answer.version.minor if answer.version else ""
+        if Trials(units[unit], kubernetes, client, {}).order_matters(namespace, answer.limit_ranges):
+            for limit_range in answer.limit_ranges[1:]:
+                competitors[limit_range.name].add(namespace)
+    return competitors
+
+
+def _put_first(name: str, namespaces: Collection[str], unit: Documents) -> Documents:
+    ranges = {
+        namespace: sorted(unit.state.constraints_in(namespace, LIMIT_RANGE), key=lambda other: other.name != name)
+        for namespace in namespaces
+    }
+    usage = deepcopy(unit.state.used_by_replacements)  # evaluating overwrites it
+    return unit.with_state(replace(unit.state, limit_ranges=ranges, used_by_replacements=usage), unit.subjects)
+
+
+def _explain(trial: Answer, first: str) -> str:
+    findings = trial.refusals or list(filter(is_shortage, trial.warnings))
+    cause = labelled(findings[0]) if findings else trial.why_not_checked
+    return (
+        f"Kubernetes applies the LimitRanges in random order, and if {first} comes first, {cause.removesuffix('.')}. "
+        f"To make the order irrelevant, give {first} the same defaults as the others"
+    )

@@ -1,0 +1,25 @@
+"""A quota, and what takes room in it."""
+
+import yaml
+
+from tests.builders import manifest, quota
+from tests.repositories.manifests import CHART
+
+
+def budget(hard, name="budget"):
+    return {key: value for key, value in quota(hard, name=name).items() if key != "status"}
+
+
+def charts(*workloads):
+    """Return a chart for each workload."""
+    files = {}
+    for workload in workloads:
+        folder = workload["metadata"]["name"]
+        files |= {f"{folder}/Chart.yaml": CHART, f"{folder}/templates/web.yaml": yaml.safe_dump(workload)}
+    return files
+
+
+def autoscaler(name, least):
+    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
+    spec = {"scaleTargetRef": target, "minReplicas": least, "maxReplicas": 9}
+    return manifest("HorizontalPodAutoscaler", name, "autoscaling/v2", spec=spec)

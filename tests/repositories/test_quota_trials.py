@@ -1,0 +1,88 @@
+"""Whatever takes room in a quota also does so if the quota only may apply, is partly used, or meets other defaults."""
+
+import pytest
+import yaml
+
+from tests.builders import deployment, limit_range, manifest, node, quota, within
+from tests.repositories.manifests import words
+from tests.repositories.quotas import autoscaler, budget, charts
+
+pytestmark = pytest.mark.usefixtures("rendered")
+RANGES = [limit_range("a", default={"memory": "128Mi"}), limit_range("b", default={"memory": "512Mi"})]
+
+
+def daemon_set():
+    spec = {key: value for key, value in deployment()["spec"].items() if key != "replicas"}
+    return manifest("DaemonSet", "agent", "apps/v1", spec=spec)
+
+
+def service(name):
+    return manifest("Service", name, spec={"ports": [{"port": 80}]})
+
+
+NODES = [node(f"node-{number}") for number in range(3)]
+THREE_PODS = {
+    "replicas": ([deployment(replicas=3)], []),
+    "an autoscaler": ([deployment(), autoscaler("scaler", 3)], []),
+    "a DaemonSet": ([daemon_set()], NODES),
+}
+three_pods = pytest.mark.parametrize(("objects", "nodes"), THREE_PODS.values(), ids=THREE_PODS)
+
+
+@three_pods
+@pytest.mark.parametrize(("pods", "status"), [("2", 1), ("3", 0)])
+def test_a_quota_that_reports_usage_is_too_small_even_without_it(verdict, objects, nodes, pods, status):
+    assert verdict({}, [*objects, *nodes, quota({"pods": pods}, used={"pods": "1"})])[0] == status
+
+
+@pytest.mark.parametrize(("pods", "status"), [("5", 1), ("6", 0)])
+def test_charts_together_exceed_a_quota_that_reports_usage(verdict, pods, status):
+    files = charts(deployment(name="api", replicas=3), deployment(name="db", replicas=3))
+    assert verdict(files, [quota({"pods": pods}, used={"pods": "1"})])[0] == status
+
+
+@three_pods
+@pytest.mark.parametrize(("pods", "expected"), [("2", (1, "not checked")), ("3", (0, "admitted"))])
+@pytest.mark.parametrize("namespaces", [["shop"], ["shop", "blog"]], ids=["one namespace", "two namespaces"])
+def test_a_quota_that_may_apply(verdict, objects, nodes, pods, expected, namespaces):  # noqa: PLR0913, PLR0917
+    quotas = [within(name, budget({"pods": pods})) for name in namespaces]
+    assert verdict({}, [*(within("", item) for item in objects), *nodes, *quotas]) == expected
+
+
+@pytest.mark.parametrize(("services", "expected"), [("1", (1, "not checked")), ("2", (0, "admitted"))])
+@pytest.mark.parametrize("namespaces", [["shop"], ["shop", "blog"]], ids=["one namespace", "two namespaces"])
+def test_services_count_in_a_quota_that_may_apply(verdict, services, expected, namespaces):
+    objects = [within("", item) for item in (deployment(), service("web"), service("admin"))]
+    assert verdict({}, [*objects, *(within(name, budget({"services": services})) for name in namespaces)]) == expected
+
+
+@three_pods
+@pytest.mark.parametrize("step", [1, -1], ids=["lower default first", "higher default first"])
+@pytest.mark.parametrize(("memory", "expected"), [("1Gi", (1, "rejected")), ("1536Mi", (0, "admitted"))])
+def test_a_quota_needs_room_for_the_higher_default(verdict, objects, nodes, step, memory, expected):  # noqa: PLR0913, PLR0917
+    assert verdict({}, [*objects, *nodes, *RANGES[::step], budget({"limits.memory": memory})]) == expected
+
+
+@pytest.mark.parametrize("step", [1, -1], ids=["lower default first", "higher default first"])
+@pytest.mark.parametrize(("used", "status"), [("1Gi", 1), ("512Mi", 0)])
+def test_the_usage_of_others_counts_in_every_order(verdict, step, used, status):
+    job = manifest("Job", "", "batch/v1", spec={"parallelism": 3, "template": deployment()["spec"]["template"]})
+    job["metadata"] = {"generateName": "report-", "namespace": "shop"}  # so it cannot be a part of the usage
+    job["spec"]["template"]["spec"]["restartPolicy"] = "Never"
+    assert verdict({}, [job, *RANGES[::step], quota({"limits.memory": "2Gi"}, {"limits.memory": used})])[0] == status
+
+
+@pytest.mark.parametrize(("pods", "expected"), [("2", (1, "rejected")), ("4", (0, "admitted"))])
+def test_nodes_count_although_charts_share_the_namespace_default(verdict, pods, expected):
+    files = charts(within("default", deployment(name="api")))
+    shared = [within("default", item) for item in (deployment(), budget({"pods": "9"}))]
+    assert verdict(files, [*shared, daemon_set(), *NODES, budget({"pods": pods})]) == expected
+
+
+def test_the_advice_about_another_order_helps(repository):
+    def run(*ranges):
+        objects = [deployment(replicas=3), *ranges, budget({"limits.memory": "1Gi"})]
+        return repository({"web.yaml": yaml.safe_dump_all(objects)})
+
+    assert "give b the same defaults as the others" in words(run(*RANGES))
+    assert run(RANGES[0], limit_range("b", default={"memory": "128Mi"})).status == 0
