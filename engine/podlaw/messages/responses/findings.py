@@ -8,6 +8,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Final
 
+import msgspec
+
 from podlaw.engine.verdict import HOUSE_CAUSES, REFUSED, WARNING, Comparison, Finding, RuleReference
 from podlaw.manifests.objects.names import ObjectName, object_name
 from podlaw.messages.requests.constraints import CONSTRAINT_KINDS, Skipped, restore_positions
@@ -158,16 +160,7 @@ def finding_message(finding: Finding, into: pb.Finding | None = None) -> pb.Find
 
 def comparisons(found: Iterable[Comparison]) -> list[pb.Comparison]:
     """Return the messages of comparisons."""
-    return [
-        pb.Comparison(
-            left=comparison.left,
-            operator=comparison.operator,
-            right=comparison.right,
-            left_value=comparison.left_value,
-            right_value=comparison.right_value,
-        )
-        for comparison in found
-    ]
+    return [pb.Comparison(**msgspec.structs.asdict(comparison)) for comparison in found]
 
 
 def explanation(roles: Mapping[str, str], into: pb.Explanation | None = None) -> pb.Explanation:
