@@ -14,7 +14,7 @@ from podlaw.manifests.json_path import changed, steps_of
 from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.units.subjects import QUOTA, Subject, container_names
 from podlaw.messages.responses.findings import SHORT_SUMMARY
-from podlaw.messages.responses.outcome import rejections_among, warning_message
+from podlaw.messages.responses.outcome import identity_of, rejections_among, warning_message
 from podlaw.messages.responses.topics import TOPIC
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import RefusedQuestion, read_conclusion
@@ -174,5 +174,4 @@ def _warn_of_new_shortages(verdict: pb.Verdict, members: Sequence[Member], pods:
 
 def _is_known(finding: pb.Finding, member: Member) -> bool:
     """Whether an object already has a finding of this name about the same key of a quota."""
-    key = finding.name, finding.explanation.subject, finding.explanation.resource
-    return any((old.name, old.explanation.subject, old.explanation.resource) == key for old in member.findings)
+    return identity_of(finding) in map(identity_of, member.findings)

@@ -21,6 +21,7 @@ from podlaw.fixing.origins import file_facts
 from podlaw.fixing.runs import Run
 from podlaw.manifests.json_path import at, steps_of, text_at
 from podlaw.manifests.units.subjects import LIMIT_RANGE
+from podlaw.messages.responses.outcome import amounts_by_path
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.advice import size_of
 from podlaw.workloads.answer import Answer, changes_of
@@ -67,8 +68,8 @@ class Judgement(Record, frozen=True):
 
 def changed_amounts(old: Answer, new: pb.Verdict | None) -> list[AmountChange]:
     """Return the amounts of an object that differ in a new verdict."""
-    before = _amounts_by_path(old.verdict)
-    after = _amounts_by_path(new)
+    before = amounts_by_path(old.verdict)
+    after = amounts_by_path(new)
 
     # The verdict on an object that cannot be read has no amounts, so only those in its advice are known.
     advised_changes = {change.path: change for change in changes_of(old)}
@@ -91,16 +92,10 @@ def written_value(answer: Answer, path: str) -> str:
     return str(at(answer.subject.value, steps_of(path), ""))
 
 
-def _amounts_by_path(verdict: pb.Verdict | None) -> dict[str, str]:
-    if verdict is None:
-        return {}
-    return {amount.path: amount.value for amount in verdict.values}
-
-
 def _pair_amounts(old: pb.Verdict | None, new: pb.Verdict | None) -> list[AmountChange]:
     """Return all amounts of two verdicts, including those that stay the same."""
-    before = _amounts_by_path(old)
-    after = _amounts_by_path(new)
+    before = amounts_by_path(old)
+    after = amounts_by_path(new)
     return [AmountChange(path, before.get(path, ""), after.get(path, "")) for path in before | after]
 
 

@@ -15,6 +15,7 @@ from podlaw.manifests.json_path import steps_of
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import CLAIM, POD
+from podlaw.messages.responses.outcome import identity_of
 from podlaw.messages.responses.topics import NO_ROOM, topic_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.advice import size_of
@@ -146,21 +147,10 @@ def _concerns(finding: pb.Finding) -> set[str]:
     return {f"{about.subject}/{about.resource}", *about.more.get("keys", "").split()}
 
 
-def _similar_explanations(finding: pb.Finding, answer: Answer) -> list[pb.Explanation]:
-    """Return the explanations of the findings of an answer that have the same name, subject and resource."""
-    about = finding.explanation
-    return [
-        other.explanation
-        for other in answer.findings
-        if (other.name, other.explanation.subject, other.explanation.resource)
-        == (finding.name, about.subject, about.resource)
-    ]
-
-
 def _is_worse(finding: pb.Finding, old: Answer) -> bool:
     """Whether a finding is new, or asks for more of a quota, or is further above its bound."""
     now = finding.explanation
-    earlier = _similar_explanations(finding, old)
+    earlier = [other.explanation for other in old.findings if identity_of(other) == identity_of(finding)]
     if not earlier:
         return True
 

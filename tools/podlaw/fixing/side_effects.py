@@ -14,6 +14,7 @@ from podlaw.fixing.runs import ObjectKey, Run
 from podlaw.manifests.json_path import Steps, at, path_text
 from podlaw.manifests.problems.notices import in_unit
 from podlaw.manifests.units.subjects import Subject
+from podlaw.messages.responses.outcome import amounts_by_path
 from podlaw.repositories.dividing.units import PLAIN
 from podlaw.repositories.inputs.files import real
 from podlaw.workloads.answer import Answer, changes_of
@@ -93,9 +94,7 @@ def _changes_as_advised(owner: ObjectKey, before: Run, after: Run) -> bool:
 def _rewritten_amounts(old: Answer, new: Answer) -> Iterator[str]:
     """Yield the paths of the amounts that are written differently in two versions of an object."""
     paths = {change.path for change in changes_of(old)}
-    for verdict in (old.verdict, new.verdict):
-        if verdict is not None:
-            paths.update(amount.path for amount in verdict.values)
+    paths.update(amounts_by_path(old.verdict), amounts_by_path(new.verdict))
 
     for path in paths:
         if written_value(old, path) != written_value(new, path):

@@ -28,6 +28,7 @@ from podlaw.evaluation.updates.violations import (
     house_findings,
     read_violations,
 )
+from podlaw.messages.responses.outcome import identity_of
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -84,19 +85,15 @@ def _with_trace(request: pb.EvaluateRequest) -> pb.EvaluateRequest:
 
 def _find_added(before: Sequence[pb.Finding], after: Sequence[pb.Finding]) -> list[pb.Finding]:
     """Pair new findings with old ones of the same name, subject and resource, and return those that are left over."""
-
-    def identity(finding: pb.Finding) -> tuple[str, ...]:
-        return finding.name, finding.explanation.subject, finding.explanation.resource
-
     # Findings with an unchanged message are paired first, so that the one left over has the new message.
     old_summaries = {finding.summary for finding in before}
     unchanged_first = sorted(after, key=lambda finding: finding.summary not in old_summaries)
 
-    unpaired = Counter(map(identity, before))
+    unpaired = Counter(map(identity_of, before))
     added = []
     for finding in unchanged_first:
-        if unpaired[identity(finding)]:
-            unpaired[identity(finding)] -= 1
+        if unpaired[identity_of(finding)]:
+            unpaired[identity_of(finding)] -= 1
         else:
             added.append(finding)
     return added

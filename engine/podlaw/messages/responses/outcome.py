@@ -33,6 +33,11 @@ def skipped_ranges(verdict: pb.Verdict | None) -> list[str]:
     return [name for name in verdict.conclusions.more[SKIPPED_RANGES].items if name not in rejecting]
 
 
+def amounts_by_path(verdict: pb.Verdict | None) -> dict[str, str]:
+    """Return the amounts as admission leaves them; none without a verdict."""
+    return {} if verdict is None else {amount.path: amount.value for amount in verdict.values}
+
+
 def is_rejected(verdict: pb.Verdict | Verdict) -> bool:
     """Whether a rule rejects the object. An empty message counts as a rejection, so that it never passes."""
     if isinstance(verdict, Verdict):
@@ -47,6 +52,11 @@ def is_rejected(verdict: pb.Verdict | Verdict) -> bool:
 def rejections_among(findings: Iterable[pb.Finding]) -> list[pb.Finding]:
     """Return the findings that reject their object."""
     return [finding for finding in findings if finding.severity == pb.SEVERITY_REFUSED]
+
+
+def identity_of(finding: pb.Finding) -> tuple[str, str, str]:
+    """Return what a finding has in common with its counterpart in another verdict, whose amounts may differ."""
+    return finding.name, finding.explanation.subject, finding.explanation.resource
 
 
 def why_not_checked(verdict: pb.Verdict | Verdict) -> str:
