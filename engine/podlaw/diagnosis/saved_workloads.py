@@ -12,13 +12,13 @@ An audit leaves out a failure that is over:
 """
 
 import re
-from collections import defaultdict
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 from typing import Any, Final
 
 from podlaw.diagnosis.inventory import controller_of, created_at, revision_of, uid_of
 from podlaw.diagnosis.symptoms import Symptom, has_failed, has_succeeded, is_scaled_to_zero
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.objects.names import ObjectName, object_name, scheduled_time, workload_name
 from podlaw.manifests.objects.pod_groups import condition, is_active
@@ -39,7 +39,6 @@ class SavedWorkloads:
     """The workloads among some objects, with their Pods."""
 
     def __init__(self, objects: Iterable[Subject]) -> None:
-        self._pods: dict[ObjectName, list[Any]] = defaultdict(list)
         self._by_name: dict[ObjectName, Subject] = {}
         self._jobs_by_uid: dict[str, Any] = {}
         pods = []
@@ -50,8 +49,7 @@ class SavedWorkloads:
             self._by_name[ObjectName(item.kind, text_at(item.value, "metadata", "namespace"), item.name)] = item
             if item.kind == "Job" and uid_of(item.value):
                 self._jobs_by_uid[uid_of(item.value)] = item.value
-        for pod in pods:
-            self._pods[self.workload_of(pod)].append(pod)
+        self._pods = grouped(pods, self.workload_of)
 
     def workload_of(self, pod: Any) -> ObjectName:
         """Return the workload of a Pod. A Job whose name only resembles that of a CronJob's run is its own workload."""

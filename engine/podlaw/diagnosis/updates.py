@@ -12,7 +12,7 @@ from podlaw.diagnosis.inventory import Inventory, name_of
 from podlaw.diagnosis.merging import applied
 from podlaw.diagnosis.questions import recreation_for
 from podlaw.manifests.decoding.decoder import encode
-from podlaw.manifests.json_path import at, steps_of, text_at
+from podlaw.manifests.json_path import at, fields_at, steps_of, text_at
 from podlaw.manifests.objects.kinds import Kinds, shipped_kinds
 from podlaw.manifests.objects.stored_pods import is_exported_pod, last_applied
 from podlaw.manifests.objects.workloads import subjects_of
@@ -114,9 +114,8 @@ def _resources_in_quotas(state: ClusterState, namespace: str) -> set[str]:
     """Return what the quotas of a namespace limit, such as "jobs" for ``count/jobs.batch``."""
     resources: set[str] = set()
     for quota in state.constraints_in(namespace, QUOTA):
-        hard = at(quota.value, ("spec", "hard"))
-        if isinstance(hard, dict):
-            resources.update(key.removeprefix("count/").partition(".")[0] for key in hard)
+        hard = fields_at(quota.value, "spec", "hard")
+        resources.update(key.removeprefix("count/").partition(".")[0] for key in hard)
     return resources
 
 
