@@ -21,7 +21,7 @@ from podlaw.cli.output.origins import origin_text
 from podlaw.cli.output.pod_totals import default_lines, storage_lines, stored_defaults, total_lines
 from podlaw.cli.output.repeats import RepeatFilter
 from podlaw.cli.output.style import Style
-from podlaw.cli.output.unchecked import notice_lines, unchecked_lines
+from podlaw.cli.output.unchecked import notice_lines, unchecked_notices
 from podlaw.cli.project import evaluation_settings
 from podlaw.engine.verdict import Outcome
 from podlaw.manifests.decoding.decoder import encode
@@ -68,7 +68,7 @@ def _text_lines(
                 yield from _overview(answer, documents, client, style, kubelet_config)
 
     yield from notice_lines("warning", input_warnings(documents), style, detail=1)
-    yield from unchecked_lines((), documents, style, detail=1)
+    yield from notice_lines("error", unchecked_notices((), documents, detail=1), style, detail=1)
     for note in (*documents.notes, describe_versions(answers), namespace_advice(answers, documents)):
         yield from style.paragraph(note, 0, 2)
 

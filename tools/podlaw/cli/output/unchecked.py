@@ -21,11 +21,6 @@ _MAX_GROUPS: Final = 10
 """How many different notices are listed without `-v`."""
 
 
-def unchecked_lines(answers: Iterable[Answer], documents: Documents, style: Style, detail: int) -> Iterator[str]:
-    """Yield what was not checked although it has no error."""
-    return notice_lines("error", unchecked_notices(answers, documents, detail), style, detail)
-
-
 def unchecked_notices(answers: Iterable[Answer], documents: Documents, detail: int) -> list[Notice]:
     """Return a notice for each file and object that was not checked although it has no error."""
     # Unused constraints come first, because other notices follow from them.
