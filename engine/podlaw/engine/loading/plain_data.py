@@ -85,9 +85,7 @@ def _digest_data(data: Any) -> bytes:
     return hashlib.sha256(marshal.dumps(data, 2)).digest()
 
 
-@cache
-def _plain_encoding(left_out: frozenset[str]) -> Encoding:
-    return Encoding(left_out)
+_plain_encoding: Final = cache(Encoding)
 
 
 @cache

@@ -107,7 +107,7 @@ class NodeCollector:
             in_files = map(self._as_stored, self._pods_by_node[node.name])
             added = [pod for pod in in_files if pod_key(pod) not in nodes.running_pods]
             node.pods += added
-            state.pods.extend(map(_to_message, added))
+            state.pods.extend(pb.KubernetesObject(manifest=encode(pod)) for pod in added)
             nodes.running_pods.update(map(pod_key, added))
             candidates = self._pods_by_node[None]
         else:
@@ -130,7 +130,7 @@ class NodeCollector:
 
     def _add_measured_pods(self, state: pb.NodeState, candidates: Sequence[Answer]) -> pb.NodeReport | None:
         """Add the candidates that have statistics in the state, and so run on this node. Return the report on it."""
-        pods = [_to_message(self._as_stored(answer)) for answer in candidates]
+        pods = [pb.KubernetesObject(manifest=encode(self._as_stored(answer))) for answer in candidates]
         report = ask_for_report(self._ask, self._settings, state, pods)
         if report is None:
             return None
@@ -211,7 +211,3 @@ def _undo_house_rules(pod: Any, written: Subject, verdict: pb.Verdict) -> Any:
 
 def _is_stored(subject: Subject) -> bool:
     return subject.owner is None and is_stored(subject.value)
-
-
-def _to_message(pod: Any) -> pb.KubernetesObject:
-    return pb.KubernetesObject(manifest=encode(pod))
