@@ -29,7 +29,8 @@ QuotaNeed = dict[str, str]
 
     {"quota": "budget", "resource": "requests.cpu", "hard": "2", "peak": "3", "raiseTo": "3", ...}
 
-``raiseTo`` is missing if ``hard`` suffices for the ``peak``.
+``quota`` names a ResourceQuota, or is "" for all objects. ``raiseTo``, the quota to set, is missing if ``hard``
+suffices for the ``peak``. ``unsetIn``, if present, is a workload with a container that does not set the resource.
 """
 
 
