@@ -9,7 +9,7 @@ can ignore it.
 from collections.abc import Container, Iterable, Iterator
 from dataclasses import replace
 from itertools import chain
-from typing import Any, Final, NamedTuple
+from typing import Any, NamedTuple
 
 from podlaw.analysis.orders import RANDOM_ORDER, find_failing_order, judged_input
 from podlaw.engine import Policy, Request
@@ -21,13 +21,11 @@ from podlaw.evaluation.doubts.withdrawal import Claim, Doubt
 from podlaw.evaluation.state import Call
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
 from podlaw.manifests.units.classes import limited_storage_classes
-from podlaw.manifests.units.subjects import without_usage
+from podlaw.manifests.units.subjects import OLD_INPUTS, without_usage
 from podlaw.messages.responses.findings import finding_message
 from podlaw.messages.responses.outcome import CAUSE, settle_outcome
 from podlaw.messages.responses.topics import TOPIC, FindingTopic
 from podlaw.v1 import policy_pb2 as pb
-
-_OLD_OBJECTS: Final = {"pod": "oldPod", "persistentVolumeClaim": "oldPersistentVolumeClaim"}
 
 
 class _Reason(NamedTuple):
@@ -98,7 +96,7 @@ def _with_quota_statuses(policy: Policy, request: Request) -> Request:
 def _with_least_usage(policy: Policy, request: Request, quota: Any) -> Any:
     """Return a new quota with a status that counts nothing but the old object of an update."""
     unused = without_usage(quota)
-    stored = {name: request.inputs[old] for name, old in _OLD_OBJECTS.items() if old in request.inputs}
+    stored = {name: request.inputs[old] for name, old in OLD_INPUTS.items() if old in request.inputs}
     if not stored:
         return unused
     counted = policy.evaluate(Request({**stored, "limitRanges": [], "resourceQuotas": [unused]}, request.kubernetes))

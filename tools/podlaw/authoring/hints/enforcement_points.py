@@ -19,6 +19,7 @@ from podlaw.engine.simulations import replaced_names
 from podlaw.engine.syntax.effects import Fill
 from podlaw.engine.syntax.rule_tree import Source
 from podlaw.engine.values.records import Record
+from podlaw.manifests.units.subjects import OLD_INPUTS
 
 FILES, SERVICE, WEBHOOK, AUDIT = POINTS = ("files", "service", "webhook", "audit")
 
@@ -28,9 +29,6 @@ _POINTS_BY_OPERATION: Final = {"CREATE": POINTS, "UPDATE": (SERVICE, WEBHOOK), "
 _ALL_BUT_WEBHOOK: Final = (FILES, SERVICE, AUDIT)
 _POINTS_BY_SUBPOLICY: Final[dict[str, tuple[str, ...]]] = {"node": _ALL_BUT_WEBHOOK, "namespace": _ALL_BUT_WEBHOOK}
 """Nobody asks the other subpolicies for findings."""
-
-_OBJECTS: Final = {"pod": "oldPod", "persistentVolumeClaim": "oldPersistentVolumeClaim"}
-"""A request is about a Pod or a claim, never both. This maps each input to that of the object before an update."""
 
 _COLUMNS: Final = 80
 
@@ -71,7 +69,7 @@ def locate_house_rules(policy: Policy) -> Iterator[tuple[Source, Enforcement]]:
 
 def _locate_in_main_policy(finding: str, tree: PolicyTree, source: Source, inputs: set[str]) -> Enforcement:
     """Return where a rule takes effect that reads these inputs."""
-    objects = sorted(name for name, old_name in _OBJECTS.items() if name in inputs or old_name in inputs)
+    objects = sorted(name for name, old_name in OLD_INPUTS.items() if name in inputs or old_name in inputs)
     if len(objects) > 1:
         return Enforcement(finding, (), f"it reads {' and '.join(objects)}, and a request has only one of them")
 
@@ -84,7 +82,7 @@ def _locate_in_main_policy(finding: str, tree: PolicyTree, source: Source, input
         return Enforcement(finding, (FILES, SERVICE), "in questions")
 
     operations = set(source.rule.on or tree.policy.operations[:1])
-    if stored_objects := sorted(inputs.intersection(_OBJECTS.values())):
+    if stored_objects := sorted(inputs.intersection(OLD_INPUTS.values())):
         operations.discard("CREATE")  # a new object has no stored version
         if not operations:
             return Enforcement(finding, (), f"it reads {stored_objects[0]}, and does not run `on` an update")

@@ -36,9 +36,9 @@ from podlaw.conformance.clusters.limit_history import LimitHistory
 from podlaw.conformance.clusters.mutating_policies import MutatingPolicies, is_changed
 from podlaw.engine import Policy
 from podlaw.manifests.json_path import at, changed, text_at
+from podlaw.manifests.units.subjects import OLD_INPUTS
 
 _INPUTS: Final = {"pods": "pod", "persistentvolumeclaims": "persistentVolumeClaim"}
-_OLD_INPUTS: Final = {"pod": "oldPod", "persistentVolumeClaim": "oldPersistentVolumeClaim"}
 _DEFAULT_CLASSES: Final = {
     "pod": ("priorityClassName", "PriorityClass"),
     "persistentVolumeClaim": ("storageClassName", ".storageclass."),
@@ -194,7 +194,7 @@ class AuditCases:
         """Return the alternatives for the remaining inputs: the old object, or the RuntimeClass of a new Pod."""
         if old_object:
             subject = _INPUTS[event.target.resource]
-            return [{_OLD_INPUTS[subject]: changed(old_object, _MANAGED_FIELDS, None)}]
+            return [{OLD_INPUTS[subject]: changed(old_object, _MANAGED_FIELDS, None)}]
         if _runtime_class_name(event) or stage.startswith("runtimeClass"):
             return [{"runtimeClass": runtime_class} for runtime_class in self._runtime_classes(event)]
         return [{}]
