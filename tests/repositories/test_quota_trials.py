@@ -3,7 +3,7 @@
 import pytest
 import yaml
 
-from tests.builders import deployment, limit_range, manifest, node, quota, within
+from tests.builders import container, deployment, limit_range, manifest, node, pod, quota, within
 from tests.repositories.manifests import words
 from tests.repositories.quotas import autoscaler, budget, charts
 
@@ -86,3 +86,54 @@ def test_the_advice_about_another_order_helps(repository):
 
     assert "give b the same defaults as the others" in words(run(*RANGES))
     assert run(RANGES[0], limit_range("b", default={"memory": "128Mi"})).status == 0
+
+
+@pytest.mark.parametrize(("pods", "expected"), [("2", (1, "not checked")), ("3", (0, "admitted"))])
+def test_charts_with_their_own_limit_ranges_add_up_under_a_quota_that_may_apply(verdict, pods, expected):
+    files = charts(deployment(name="api", replicas=2), deployment(name="db"))
+    for name, own in zip(("api", "db"), RANGES, strict=True):
+        files[f"{name}/templates/web.yaml"] += "---\n" + yaml.safe_dump(own)
+    assert verdict(files, [budget({"pods": pods})]) == expected
+
+
+def capping_autoscaler():
+    scaler = autoscaler("scaler", 1)
+    scaler["spec"]["maxReplicas"] = 1
+    return scaler
+
+
+@pytest.mark.parametrize(("file", "namespace"), [("prod/other.yaml", ""), ("dev/other.yaml", "default")])
+@pytest.mark.parametrize(
+    ("others", "hard", "status"),
+    [([capping_autoscaler()], {"pods": "2"}, 1), ([service("a"), service("b")], {"services": "1"}, 0)],
+    ids=["an autoscaler", "Services"],
+)
+def test_objects_that_are_deployed_elsewhere_do_not_count(repository, file, namespace, others, hard, status):  # noqa: PLR0913, PLR0917
+    files = {
+        "dev/web.yaml": yaml.safe_dump_all([within("", deployment(replicas=3)), budget(hard)]),
+        file: yaml.safe_dump_all([within(namespace, item) for item in others]),
+    }
+    assert repository(files).status == status
+
+
+@pytest.mark.parametrize(("memory", "status"), [("1Gi", 1), ("1536Mi", 0)])
+def test_limit_ranges_with_the_same_generated_name_take_turns(verdict, memory, status):
+    ranges = [item | {"metadata": {"generateName": "limits-", "namespace": "shop"}} for item in RANGES]
+    assert verdict({}, [deployment(replicas=3), *ranges, budget({"limits.memory": memory})])[0] == status
+
+
+def test_an_accepted_doubt_is_not_blamed_on_the_order(verdict):
+    settings = {"podlaw.yaml": "ignore: [{finding: manifest/empty-amount, reason: known}]"}
+    workload = deployment(container(limits={"cpu": None}))
+    assert verdict(settings, [workload, *RANGES, budget({"limits.cpu": "1"})])[0] == 0
+
+
+def test_a_shortage_in_another_order_keeps_the_advice_about_counting_twice(repository):
+    objects = [pod(name="a"), pod(name="b"), *RANGES, quota({"limits.memory": "1Gi"}, {"limits.memory": "256Mi"})]
+    assert "change neither quota nor replicas yet" in words(repository({"web.yaml": yaml.safe_dump_all(objects)}))
+
+
+def test_a_service_that_exceeds_its_own_quota_puts_no_workload_in_doubt(repository):
+    own = [within("", item) for item in (deployment(), service("a"), service("b"), budget({"services": "1"}))]
+    ran = repository({"web.yaml": yaml.safe_dump_all([*own, RANGES[0]])})
+    assert "1 rejected, 1 admitted" in words(ran)

@@ -12,6 +12,7 @@ from podlaw.v1 import policy_pb2 as pb
 APPLY: Final = "apply"
 CONTROLLERS: Final = "controllers"
 """The stages of the findings: what the API server rejects at once, and what runs short later."""
+EXCEEDED_QUOTA: Final = "apply/exceeded-quota"
 SHOWN_AS: Final = "shownAs"
 """The key in the explanation of a warning that is minor, or only an open question."""
 WHOLE_NAMESPACE: Final = "wholeNamespace"

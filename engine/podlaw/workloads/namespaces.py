@@ -44,7 +44,7 @@ class Namespaces:
         self.answers = list(answers)
         self.unit = unit
         self.ask = ask
-        self._node_count = node_count or len({item.name for item in self.unit.state.objects if item.kind == "Node"})
+        self._node_count = node_count or unit.state.count_nodes()
         self._members = MemberIndex(self.unit.state.objects, self.answers)
 
         verdicts = [answer.verdict for answer in self.answers if answer.verdict is not None]

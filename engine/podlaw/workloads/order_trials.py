@@ -12,7 +12,7 @@ from functools import partial
 
 from podlaw.analysis.orders import RANDOM_ORDER
 from podlaw.manifests.units.contents import Documents
-from podlaw.manifests.units.subjects import LIMIT_RANGE
+from podlaw.manifests.units.subjects import LIMIT_RANGE, Subject
 from podlaw.messages.responses.findings import labelled
 from podlaw.workloads.answer import Answer, Client
 from podlaw.workloads.constraint_trials import Trials
@@ -25,17 +25,32 @@ def with_order_trials(
 ) -> Iterator[Answer]:
     """Yield the answers. One that fails only in another order fails as "not checked"."""
     reasons: dict[tuple[str, str], str] = {}
+    known = {_key_of(answer) for answer in answers if answer.fails}
     for name, namespaces in _list_competitors(answers, documents, client).items():
-        reordered = select_namespaces(documents, namespaces).with_units(partial(_put_first, name, namespaces))
-        for trial in evaluate(reordered):
-            if trial.fails:
-                reasons.setdefault((trial.label, trial.subject.place), _explain(trial, name))
+        selected = select_namespaces(documents, namespaces)
+        reordered = selected.with_units(partial(_put_first, name, namespaces))
+        failures = {_key_of(trial): trial for trial in evaluate(reordered) if trial.fails}
+        if failures.keys() <= known:
+            continue
+        # A trial takes fewer steps than the run, so it may also have failures that the order does not cause.
+        known |= {_key_of(trial) for trial in evaluate(selected) if trial.fails}
+        if new := failures.keys() - known:
+            reasons = {key: _explain(failures[key], name) for key in new} | reasons
+            documents.remarks += [remark for remark in reordered.remarks if remark not in documents.remarks]
 
     for answer in answers:
-        if reasons and not answer.fails and (reason := reasons.get((answer.label, answer.subject.place))):
+        if reason := reasons.get(_key_of(answer)):
             yield replace(answer, why_not_checked=reason, doubt=RANDOM_ORDER.finding, fails_for_doubt=True)
         else:
             yield answer
+
+
+def _key_of(answer: Answer) -> tuple[str, str]:
+    return answer.label, answer.subject.place
+
+
+def _name_of(limit_range: Subject) -> str:
+    return limit_range.name if limit_range.has_name else f"the one in {limit_range.place}"
 
 
 def _list_competitors(answers: Iterable[Answer], documents: Documents, client: Client) -> dict[str, set[str]]:
@@ -47,13 +62,13 @@ def _list_competitors(answers: Iterable[Answer], documents: Documents, client: C
         kubernetes = answer.version.minor if answer.version else ""
         if Trials(units[unit], kubernetes, client, {}).order_matters(namespace, answer.limit_ranges):
             for limit_range in answer.limit_ranges[1:]:
-                competitors[limit_range.name].add(namespace)
+                competitors[_name_of(limit_range)].add(namespace)
     return competitors
 
 
 def _put_first(name: str, namespaces: Collection[str], unit: Documents) -> Documents:
     ranges = {
-        namespace: sorted(unit.state.constraints_in(namespace, LIMIT_RANGE), key=lambda other: other.name != name)
+        namespace: sorted(unit.state.constraints_in(namespace, LIMIT_RANGE), key=lambda one: _name_of(one) != name)
         for namespace in namespaces
     }
     usage = deepcopy(unit.state.used_by_replacements)  # evaluating overwrites it

@@ -83,7 +83,7 @@ def answers(  # noqa: PLR0913 - the options are named
     def count_once(results: Iterable[Answer], sent: Documents) -> list[Answer]:
         return list(results) if knows_cluster else allow_for_double_counting(results, sent, evaluate_again)
 
-    def judge_again(sent: Documents) -> list[Answer]:
+    def judge_again(sent: Documents) -> list[Answer]:  # without the comparison of tools, and the trials
         return mark_failures(count_once(evaluate_again(sent), sent), sent, client.has_rejecting_house_rules)
 
     objects = (item for unit in documents.units for item in unit.state.objects)

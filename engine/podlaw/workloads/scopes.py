@@ -12,6 +12,7 @@ from typing import NamedTuple
 from podlaw.manifests.units.contents import Documents, SharedNamespace
 from podlaw.manifests.units.subjects import LIMITING, QUOTA, Subject
 from podlaw.workloads.answer import Answer
+from podlaw.workloads.namespace_findings import EXCEEDED_QUOTA
 
 
 class Scope(NamedTuple):
@@ -58,7 +59,11 @@ def select_namespaces(documents: Documents, namespaces: set[str]) -> Documents:
 
 def find_full_namespaces(answers: Iterable[Answer], documents: Documents) -> set[tuple[str, str]]:
     """Return the unit and namespace of each answer that fails for a quota, and of the units that share that quota."""
-    full = {(answer.unit, answer.subject.namespace) for answer in answers if answer.fails_for_quota}
+    full = {
+        (answer.unit, answer.subject.namespace)
+        for answer in answers
+        if answer.fails_for_quota or any(refusal.name == EXCEEDED_QUOTA for refusal in answer.refusals)
+    }
     groups = ({(unit.name, name) for unit in units} for name, units in documents.shared_namespaces)
     return full.union(*(group for group in groups if group & full))
 

@@ -43,7 +43,7 @@ def as_sent_by_kubectl(subject: Subject) -> Subject:
 
 
 def documents_as_applied(documents: Documents, send: _Tool = as_applied) -> Documents:
-    """Return documents without their empty amounts. The copy shares the remarks, warnings and counts."""
+    """Return documents with what ``send`` makes of each object. The copy shares the remarks, warnings and counts."""
     return documents.with_units(
         lambda unit: unit.with_state(state_as_applied(unit.state, send), list(map(send, unit.subjects)))
     )

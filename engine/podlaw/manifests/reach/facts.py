@@ -18,7 +18,7 @@ from podlaw.manifests.problems.missing_constraints import EVERYWHERE, may_be_sam
 from podlaw.manifests.problems.variables import VARIABLE
 from podlaw.manifests.reach.clusters import are_apart
 from podlaw.manifests.reach.folder_names import split_path, words_in
-from podlaw.manifests.reach.positions import Constraint, Layout, Position, Workloads
+from podlaw.manifests.reach.positions import Constraint, Layout, Position, Workloads, are_disjoint
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import ObjectKey, Subject
 
@@ -132,11 +132,6 @@ class Reach:
             if any(subject.object_key in keys for subject in others.subjects)
             and _differ_in_one_name(unit.name, others.position.unit.name)
         ]
-
-
-def are_disjoint(first: frozenset[str], second: frozenset[str]) -> bool:
-    """Whether both name environments, and none in common."""
-    return bool(first and second) and first.isdisjoint(second)
 
 
 def _list_definitions(unit: Documents) -> dict[ObjectKey, Subject]:

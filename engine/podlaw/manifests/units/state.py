@@ -209,6 +209,10 @@ class ClusterState:
         """Return both the LimitRanges and the ResourceQuotas of a namespace."""
         return [constraint for kind in LIMITING for constraint in self.constraints_in(namespace, kind)]
 
+    def count_nodes(self) -> int:
+        """Return how many Nodes are among the objects."""
+        return len({item.name for item in self.objects if item.kind == "Node"})
+
     def limited_namespaces(self) -> set[str]:
         """Return the namespaces that have a LimitRange or ResourceQuota."""
         return {name for name, constraints in (*self.limit_ranges.items(), *self.quotas.items()) if constraints}
