@@ -21,6 +21,7 @@ from functools import cache
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from podlaw.engine.syntax.facts import reached
 from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.problems.variables import VARIABLE
 from podlaw.manifests.reach.clusters import LOCAL, are_different
@@ -127,14 +128,11 @@ def _bootstrap_two_clusters(first: Sequence[Link], second: Sequence[Link]) -> bo
 
 def _find_descendants(source: Path, links: _LinksBySource) -> set[Path]:
     """Return the paths with deployers that those of a path apply, at any depth."""
-    descendants: set[Path] = set()
-    waiting = [source]
-    while waiting:
-        for link in links[waiting.pop()]:
-            children = {path for path in link.paths if path in links}
-            waiting += children - descendants
-            descendants |= children
-    return descendants
+
+    def list_children(parent: Path) -> list[Path]:
+        return [path for link in links[parent] for path in link.paths if path in links]
+
+    return reached(list_children(source), list_children)
 
 
 def _find_roots(descendants: Mapping[Path, set[Path]]) -> list[Path]:

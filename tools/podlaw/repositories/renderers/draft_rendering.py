@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 
+from podlaw.engine.syntax.facts import reached
 from podlaw.manifests.editing.positions import FieldPath
 from podlaw.manifests.units.subjects import FieldInFile, Source
 from podlaw.repositories.inputs.drafts import Draft, DraftJob, JobKey, RenderingKey
@@ -167,12 +168,7 @@ def _copy_links(jobs: Sequence[RenderJob], copies: _Copies) -> None:
 
 def with_link_targets(paths: Iterable[Path]) -> set[Path]:
     """Return the real paths, and those that the links below them lead to."""
-    reached: set[Path] = set()
-    waiting = set(map(real, paths))
-    while waiting:
-        reached |= waiting
-        waiting = set(map(real, _links_below(waiting))) - reached
-    return reached
+    return reached(map(real, paths), lambda path: map(real, _links_below([path])))
 
 
 def _links_below(folders: Iterable[Path]) -> Iterator[Path]:
