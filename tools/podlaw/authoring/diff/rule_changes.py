@@ -24,6 +24,7 @@ from podlaw.engine.errors import Place
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.rule_tree import Rule, RuleSet, definitions_in
 from podlaw.engine.syntax.tables import Table
+from podlaw.engine.values.grouping import grouped
 from podlaw.engine.values.own_names import as_written
 from podlaw.engine.values.records import Record
 
@@ -130,15 +131,10 @@ def _describe_outdated_files(
     outdated: list[tuple[RuleSet, _Difference]], users: Mapping[str, set[str]]
 ) -> Iterator[RuleChange]:
     """Yield one change for each file. It stands for all that podlaw has changed since the file was copied."""
-    files = {}
-    affected_rules: dict[str, set[str]] = defaultdict(set)
-    for file, difference in outdated:
-        files[file.name] = file
-        affected_rules[file.name] |= _find_affected_rules(difference, users)
-
-    for name, file in files.items():
+    for name, of_file in grouped(outdated, key=lambda pair: pair[0].name).items():
+        file, _ = of_file[-1]
         remark = f"podlaw has changed it since version {file.version} was copied"
-        rules = frozenset(affected_rules[name])
+        rules = frozenset(rule for _, difference in of_file for rule in _find_affected_rules(difference, users))
         yield RuleChange(f"rule set {name}", "changed", file.place, before=(), now=(), rules=rules, remark=remark)
 
 

@@ -19,6 +19,7 @@ from podlaw.cases.answering.whole_call import local_call
 from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.comparison import differences
 from podlaw.engine import Cancelled, EvaluationFault, Policy, Request, RequestError, UnsupportedRequest, Verdict
+from podlaw.engine.values.grouping import grouped
 from podlaw.v1 import policy_pb2 as pb
 
 MAX_SECONDS: Final = 20.0
@@ -68,11 +69,8 @@ class Evidence:
             # No cases are listed for a rule that was inactive before the change, so any of them could.
             candidates = list(range(len(self.cases)))
 
-        groups: dict[tuple[str, str], list[int]] = defaultdict(list)
-        for number in dict.fromkeys(candidates):
-            case = self.cases[number]
-            if case.kubernetes in mutant.minors:
-                groups[case.kubernetes, case.operation].append(number)
+        relevant = (number for number in dict.fromkeys(candidates) if self.cases[number].kubernetes in mutant.minors)
+        groups = grouped(relevant, key=lambda number: (self.cases[number].kubernetes, self.cases[number].operation))
         return [number for group in groups.values() for number in group]
 
 

@@ -46,19 +46,14 @@ class Coverage(Record, frozen=True):
 
 def coverage(policy: Policy, observer: Observer) -> Coverage:
     """Return the coverage of a policy and its subpolicies; it was loaded with the observer."""
-    total: Counter[str] = Counter()
-    covered: Counter[str] = Counter()
-    uncovered = []
+    checks: list[tuple[bool, Uncovered]] = []
     for tree in (policy.rules.tree, *policy.rules.tree.parts.values()):
-        if tree.is_untouched:
-            continue
-        for is_covered, item in (*_check_cases(tree, observer), *_check_comparisons(tree, observer)):
-            total[item.what] += 1
-            if is_covered:
-                covered[item.what] += 1
-            else:
-                uncovered.append(item)
+        if not tree.is_untouched:
+            checks += (*_check_cases(tree, observer), *_check_comparisons(tree, observer))
 
+    uncovered = [item for is_covered, item in checks if not is_covered]
+    covered = Counter(item.what for is_covered, item in checks if is_covered)
+    total = Counter(item.what for _, item in checks)
     return Coverage(
         rules=(covered["rule"], total["rule"]),
         cases=(covered["case"], total["case"]),
