@@ -119,7 +119,8 @@ class NamespaceQuestion(NamedTuple):
         if not verdict.conclusions.annotation:  # LimitRanger annotates each Pod that gets a default
             return verdict
         in_empty_cluster = self._replace(state=ClusterState())
-        return in_empty_cluster.admit(subject, facets=["annotation"])
+        decided = in_empty_cluster.admit(subject, facets=["decision"])  # the fastest facet; only errors need more
+        return decided if decided is None or decided.allowed else in_empty_cluster.admit(subject, facets=["annotation"])
 
 
 def _stand_in(subject: Subject) -> pb.NamespaceObject:

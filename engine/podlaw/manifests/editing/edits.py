@@ -83,7 +83,7 @@ def _differs_only_by(before: bytes, after: bytes, changes: Changes, limits: Limi
         if text != new_text:
             return False
         expected = changed(expected, path, value)
-    return bool(_without_empty(expected) == _without_empty(actual))
+    return expected == actual or bool(_without_empty(expected) == _without_empty(actual))
 
 
 def _without_empty(value: Any) -> Any:
