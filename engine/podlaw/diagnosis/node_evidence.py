@@ -67,10 +67,7 @@ class NodeEvidence:
             return {"available": pressure.available}
 
         users = largest_users(pressure, {full_name(pod): workload_of(pod) for pod in pods})
-        replicas: list[pb.Consumer] = []
-        for user in users:
-            if user.name == workload_of(death.value):
-                replicas += user.parts
+        replicas = [part for user in users if user.name == workload_of(death.value) for part in user.parts]
 
         node = self._inventory.node(death.node)
         return {

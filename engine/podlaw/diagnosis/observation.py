@@ -195,9 +195,7 @@ class Observation:
         else:
             kinds = list(BUILT_IN)
 
-        children: list[Any] = []
-        for kind in kinds:
-            children += self._list(kind).by_controller.get(uid_of(workload), ())
+        children = [child for kind in kinds for child in self._list(kind).by_controller.get(uid_of(workload), ())]
         unseen = {uid_of(child): child for child in children if uid_of(child) not in self.descendants}
         self.descendants |= unseen
         return list(unseen.values())

@@ -43,6 +43,12 @@ def is_shortage(finding: pb.Finding) -> bool:
     return more.get(TOPIC) in _ABOUT_ROOM and SHOWN_AS not in more
 
 
+def keys_of(finding: pb.Finding) -> set[str]:
+    """Return what a finding is about, as ``subject/resource``: one about quotas can have several keys."""
+    about = finding.explanation
+    return {f"{about.subject}/{about.resource}", *about.more.get("keys", "").split()}
+
+
 def shortages_among(findings: Iterable[pb.Finding]) -> list[str]:
     """Return what findings say about room for all replicas, without the advice that follows."""
     return [finding.explanation.more[_SHORTAGE] for finding in findings if _SHORTAGE in finding.explanation.more]

@@ -134,9 +134,7 @@ def _find_short_of_same_quota(
 
 def find_suspects(draft: Draft, group: Sequence[Proposal], units: Iterable[str]) -> dict[str, list[Proposal]]:
     """Return the proposals that can have changed each of these units, in their order."""
-    affected_units = {}
-    for proposal in group:
-        affected_units[proposal] = {job.unit_name for job in draft.readers_of(files_of(proposal))}
+    affected_units = {one: {job.unit_name for job in draft.readers_of(files_of(one))} for one in group}
 
     by_unit = {}
     for unit in units:

@@ -20,6 +20,7 @@ from podlaw.messages.responses.topics import NO_ROOM, topic_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.advice import size_of
 from podlaw.workloads.answer import Answer, changes_of
+from podlaw.workloads.namespace_findings import keys_of
 from podlaw.workloads.places import quota_of
 from podlaw.workloads.saved_failures import SAVED_FAILURE
 
@@ -135,16 +136,10 @@ def _only_corrects_spelling(change: pb.Change, rules: FixRules) -> bool:
 def _is_new_warning(warning: pb.Finding, baseline: Answer, *, may_grow: bool) -> bool:
     """Whether a warning says more than ``baseline``. With ``may_grow``, a larger amount alone does not count."""
     with_same_name = (finding for finding in baseline.findings if finding.name == warning.name)
-    known_concerns = {concern for finding in with_same_name for concern in _concerns(finding)}
-    if _concerns(warning) - known_concerns:
+    known_concerns = {concern for finding in with_same_name for concern in keys_of(finding)}
+    if keys_of(warning) - known_concerns:
         return True
     return not may_grow and _is_worse(warning, baseline)
-
-
-def _concerns(finding: pb.Finding) -> set[str]:
-    """Return what a finding is about, as ``subject/resource``: one about quotas can have several keys."""
-    about = finding.explanation
-    return {f"{about.subject}/{about.resource}", *about.more.get("keys", "").split()}
 
 
 def _is_worse(finding: pb.Finding, old: Answer) -> bool:

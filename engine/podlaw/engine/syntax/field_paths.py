@@ -32,10 +32,7 @@ class FieldAtPath(NamedTuple):
 
 def list_field_paths(schema: FactSchema) -> list[FieldAtPath]:
     """Return each field at each of its paths, except those that list only the keys of an object."""
-    fields: list[FieldAtPath] = []
-    for name, declared in schema.inputs.items():
-        fields += _fields_within(schema, name, declared.type, (), ())
-    return fields
+    return [one for name, item in schema.inputs.items() for one in _fields_within(schema, name, item.type, (), ())]
 
 
 def _fields_within(

@@ -16,10 +16,7 @@ THREE_DIGITS: Final = 100
 def units_of(amount: Quantity) -> tuple[Quantity, ...]:
     """Return the largest unit of its notation in which an amount is whole, and all smaller units."""
     units = _BINARY if amount.notation is Notation.BINARY else _DECIMAL
-    for index, unit in enumerate(units):
-        if amount.exact % unit.exact == 0:
-            return units[index:]
-    return units[-1:]
+    return next((units[index:] for index, unit in enumerate(units) if amount.exact % unit.exact == 0), units[-1:])
 
 
 def scaled(amount: Quantity, factor: int | Fraction | Quantity) -> Quantity:

@@ -287,10 +287,7 @@ def _find_hint(text: str, line: int) -> str:
     """Return advice to append to a syntax error, judging by its line (from 0) and the two above it; or ""."""
     lines_so_far = text.split("\n", line + 1)[: line + 1]
     nearby = "\n".join(lines_so_far[max(line - 2, 0) :])
-    for pattern, hint in _HINTS.items():
-        if re.search(pattern, nearby):
-            return f"; {hint}"
-    return ""
+    return next((f"; {hint}" for pattern, hint in _HINTS.items() if re.search(pattern, nearby)), "")
 
 
 def _decode_json(text: str, limits: Limits, *, is_strict: bool) -> list[Document]:

@@ -29,9 +29,7 @@ def metrics_inputs(
     """
     objects = {(POD_METRICS, *_identity(pod)): pod for pod in pods}
     objects[NODE_METRICS, *_identity(node)] = node
-    measurements: list[tuple[str, dict[str, Any]]] = []
-    for field, document in documents.items():
-        measurements += _read_items(document, field, errors)
+    measurements = [item for field, document in documents.items() for item in _read_items(document, field, errors)]
 
     # A measurement from before its object was created belongs to an earlier object with the same name.
     newest = {}

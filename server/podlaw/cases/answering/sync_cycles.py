@@ -73,9 +73,7 @@ def _append_once(values: list[Any], value: Any) -> None:
 
 def thresholds_of(thresholds: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
     """Return thresholds in the case format, sorted by their JSON text."""
-    entries = []
-    for threshold in thresholds:
-        entries.append({name: threshold[name] for name in _THRESHOLD_FIELDS if name in threshold})
+    entries = [{name: one[name] for name in _THRESHOLD_FIELDS if name in one} for one in thresholds]
     return sorted(entries, key=_encode_like_go)
 
 

@@ -146,10 +146,7 @@ def _read_rules(tree: PolicyTree, change: RuleChange) -> _RuleVersion:
     definitions = DefinitionIndex(last_versions.values())
     words = definitions.follow(words_in(rules))
 
-    tables = []
-    for name, table in tree.tables().items():
-        if name in words:
-            tables += [table, *table.columns]
+    tables = [one for name, table in tree.tables().items() if name in words for one in (table, *table.columns)]
 
     used_definitions = [item for item in definitions_in(tree.visible_rule_sets) if item.name in words]
     settings = [(source.stage, replace(source.rule_set, rules=(), definitions=(), tables=())) for source in sources]

@@ -137,9 +137,7 @@ def _find_descendants(source: Path, links: _LinksBySource) -> set[Path]:
 
 def _find_roots(descendants: Mapping[Path, set[Path]]) -> list[Path]:
     """Return the paths whose deployers nothing applies, except for what they deploy themselves."""
-    applied_by_others: set[Path] = set()
-    for source, paths in descendants.items():
-        applied_by_others.update(path for path in paths if source not in descendants[path])
+    applied_by_others = {path for top, paths in descendants.items() for path in paths if top not in descendants[path]}
     return [source for source in descendants if source not in applied_by_others]
 
 
@@ -165,9 +163,7 @@ def _pass_on_clusters(
 
 def _name_clusters(roots: Iterable[Path], links: _LinksBySource) -> dict[Path, str]:
     """Return the cluster of each root that has one: the name of its folder, or the path if that name is ambiguous."""
-    root_links: list[Link] = []
-    for root in roots:
-        root_links += (link for link in links[root] if link.target.is_flux)
+    root_links = [link for root in roots for link in links[root] if link.target.is_flux]
     folders = _find_cluster_folders(root_links)
     short_names = _name_after_folders(folders)
     ambiguous = _find_shared_names(root_links, short_names, folders) | _list_destinations(links)

@@ -46,9 +46,7 @@ def separate_environments(units: Units, indexes: Mapping[str, NamespacePaths], p
         for unit, foreign in _find_foreign_paths(index):
             unit.foreign_paths |= foreign - picked
 
-    new_units = []
-    for unit in units.plain:
-        new_units += _split_unit(unit, indexes, picked)
+    new_units = [part for unit in units.plain for part in _split_unit(unit, indexes, picked)]
     return units._replace(plain=units.plain + new_units)
 
 

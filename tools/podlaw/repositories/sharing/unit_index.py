@@ -106,9 +106,7 @@ def _find_unambiguous_clusters(units: Sequence[Documents]) -> dict[str, frozense
 
     Each cluster can call itself `in-cluster`. An object that two units define there shows that there are several.
     """
-    definitions: Counter[tuple[str, ObjectKey]] = Counter()
-    for unit in units:
-        definitions.update(_objects_in_clusters(unit))
+    definitions = Counter(key for unit in units for key in _objects_in_clusters(unit))
 
     unambiguous = {}
     for unit in units:
