@@ -15,9 +15,9 @@ from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMIT_RANGE, Subject
 from podlaw.messages.responses.findings import labelled
 from podlaw.workloads.answer import Answer, Client
-from podlaw.workloads.constraint_trials import Trials
 from podlaw.workloads.namespace_findings import is_shortage
 from podlaw.workloads.scopes import select_namespaces
+from podlaw.workloads.trials import Trials
 
 
 def with_order_trials(

@@ -21,6 +21,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from podlaw.engine.values.records import Record
 from podlaw.manifests.problems.missing_constraints import MissingConstraints
 from podlaw.manifests.problems.namespace_hints import (
     describe_unused,
@@ -46,7 +47,7 @@ class SharedNamespace(NamedTuple):
     units: list[Documents]
 
 
-class DoubtfulConstraints(NamedTuple):
+class DoubtfulConstraints(Record, frozen=True, eq=False):
     """Other constraints that some workloads could get. A workload that these would reject is not checked."""
 
     name: str

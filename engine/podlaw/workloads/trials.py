@@ -1,0 +1,149 @@
+"""Evaluates objects of one unit under *constraints*, LimitRanges and quotas, that replace their own.
+
+Such a *trial* sees only the objects and constraints that it is given, and puts them all into one namespace. Many
+namespaces have constraints that differ only in their names, so a trial that has passed is not repeated for equal ones.
+"""
+
+from collections.abc import Hashable, Iterable, Iterator, Sequence
+from dataclasses import replace
+from functools import cache, partial
+from itertools import chain, takewhile
+from typing import Final
+
+from podlaw.analysis.orders import RANDOM_ORDER
+from podlaw.manifests.json_path import fields_at
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.state import OBJECT_INPUTS, ClusterState
+from podlaw.manifests.units.subjects import LIMIT_RANGE, POD, Subject, reset_usage
+from podlaw.messages.responses.findings import labelled
+from podlaw.messages.responses.outcome import CAUSE
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer, Client
+from podlaw.workloads.ignoring import ORDER_OF_DEFAULTS
+from podlaw.workloads.namespace_answers import with_namespaces
+from podlaw.workloads.namespace_findings import EXCEEDED_QUOTA, is_shortage
+from podlaw.workloads.single_objects import single_answers
+
+_EMPTY_POD: Final = {"metadata": {"name": "empty"}, "spec": {"containers": [{"name": "empty", "image": "empty"}]}}
+
+
+class Trials:
+    """Runs the trials of one unit, for one Kubernetes version."""
+
+    def __init__(self, unit: Documents, kubernetes: str, client: Client, defaults: dict[Hashable, Hashable]) -> None:
+        """Several units can share ``defaults``, which keeps the results of :meth:`find_defaults`."""
+        self.unit = unit
+        self.client = client
+        self.find_shortage = cache(self._find_shortage)
+        self._kubernetes = kubernetes
+        self._defaults = defaults
+        self._passed_alone: set[Hashable] = set()
+        self._passed_together: set[Hashable] = set()
+        self._add_up = partial(with_namespaces, ask=client.ask, node_count=unit.state.count_nodes())
+
+    def admit(self, subject: Subject, constraints: Iterable[Subject]) -> Answer:
+        """Return the answer about one Pod or claim."""
+        return next(self._evaluate(self._isolate(subject.namespace, [subject], constraints)))
+
+    def find_defaults(self, namespace: str, constraints: Iterable[Subject]) -> Hashable | None:
+        """Return the amounts that LimitRanges give an empty Pod; None if their order decides, or they reject it."""
+        ranges = [constraint for constraint in constraints if constraint.kind == LIMIT_RANGE]
+        key = self._kubernetes, _key_without_names(ranges)
+        if key not in self._defaults:
+            trial = self._isolate(namespace, [Subject(POD, _EMPTY_POD, "", namespace)], ranges)
+            # The advice warns about the order even if the rule for that is switched off.
+            self._defaults[key] = _read_certain_amounts(next(self._evaluate(replace(trial, ignored={}), advice=True)))
+        return self._defaults[key]
+
+    def order_matters(self, namespace: str, ranges: Sequence[Subject]) -> bool:
+        """Whether the order of some LimitRanges may decide the defaults, and the settings do not accept that."""
+        has_other_orders = len(ranges) > 1 and RANDOM_ORDER.finding not in self.unit.ignored
+        return has_other_orders and self.find_defaults(namespace, ranges) is None
+
+    def find_rejection(self, subject: Subject, constraints: Sequence[Subject]) -> str | None:
+        """Return why constraints reject a Pod or claim, in any order."""
+        key = str(subject.value), _key_without_names(constraints)
+        if key in self._passed_alone:
+            return None
+        trial = self.admit(subject, constraints)
+        in_other_order = (item for item in trial.findings if item.explanation.more.get(CAUSE) == RANDOM_ORDER.finding)
+        if rejection := next(chain(trial.refusals, in_other_order), None):
+            return labelled(rejection)
+        self._passed_alone.add(key)
+        return None
+
+    def _find_shortage(self, namespace: str, users: Sequence[Subject], constraints: Sequence[Subject]) -> str | None:
+        """Return how the quotas lack room for all their ``users``, with all replicas."""
+        unused = [reset_usage(constraint) for constraint in constraints]  # their usage may include the users
+        constraints_key = _key_without_names(unused)
+        key = tuple(map(_demand_key, users)), constraints_key
+        if key in self._passed_together:
+            return None
+        trial = self._isolate(namespace, users, unused)
+        alone = list(self._evaluate(trial))
+        admitted = (answer.subject for answer in alone if not answer.refused and not answer.why_not_checked)
+        self._passed_alone.update((str(subject.value), constraints_key) for subject in admitted)
+        shortage = _describe_lack_of_room(alone, list(self._add_up(alone, trial)))
+        if shortage is None:
+            self._passed_together.add(key)
+        return shortage
+
+    def admits_all(self, namespace: str, objects: list[Subject], constraints: list[Subject], *, adds_up: bool) -> bool:
+        """Whether constraints admit each object, and with ``adds_up``, whether they certainly have room for all."""
+        trial = self._isolate(namespace, objects, map(reset_usage, constraints))
+        one_by_one = (next(self._evaluate(trial.with_state(trial.state, [subject]))) for subject in trial.subjects)
+        alone = list(takewhile(lambda answer: answer.verdict is not None and not answer.refused, one_by_one))
+        admits_each = len(alone) == len(trial.subjects)
+        if not admits_each or not adds_up:
+            return admits_each
+        together = list(self._add_up(alone, trial))
+        has_new_doubt = any(after.reason != before.reason for before, after in zip(alone, together, strict=False))
+        return not has_new_doubt and _describe_lack_of_room(alone, together) is None
+
+    def _evaluate(self, trial: Documents, *, advice: bool = False) -> Iterator[Answer]:
+        return single_answers(trial, pb.EvaluateRequest(kubernetes=self._kubernetes, advice=advice), self.client.ask)
+
+    def _isolate(self, namespace: str, objects: Iterable[Subject], constraints: Iterable[Subject]) -> Documents:
+        """Return a copy of the unit with only these objects and constraints, all in one namespace."""
+        moved = [item if item.namespace == namespace else replace(item, namespace=namespace) for item in objects]
+        state = ClusterState(surroundings=self.unit.state.surroundings, user=self.unit.state.user)
+        for constraint in constraints:
+            state.add(replace(constraint, namespace=namespace))
+        state.objects += (item for item in moved if item.kind not in OBJECT_INPUTS)
+        pods_and_claims = [item for item in moved if item.kind in OBJECT_INPUTS]
+        return replace(self.unit.with_state(state, pods_and_claims), skipped=self.unit.skipped.copy())
+
+
+def read_usage(constraint: Subject) -> dict[str, object]:
+    """Return the amounts other than 0 that a quota reports as used."""
+    return {name: amount for name, amount in fields_at(constraint.value, "status", "used").items() if amount != "0"}
+
+
+def _key_without_names(constraints: Iterable[Subject]) -> Hashable:
+    return tuple(str((constraint.value.get("spec"), read_usage(constraint))) for constraint in constraints)
+
+
+def _demand_key(user: Subject) -> Hashable:
+    """Return what the need of an object for quota depends on. An autoscaler finds its workload by kind and name."""
+    kind, _namespace, name = user.object_key
+    replicas = (user.owner.wanted, user.owner.missing) if user.owner else None
+    return kind, name, str(user.value.get("spec")), replicas, user.may_exist
+
+
+def _read_certain_amounts(answer: Answer) -> Hashable | None:
+    depends_on_order = any(finding.name in (ORDER_OF_DEFAULTS, RANDOM_ORDER.finding) for finding in answer.findings)
+    if answer.verdict is None or answer.refused or depends_on_order:
+        return None
+    conclusions = answer.verdict.conclusions
+    return frozenset(conclusions.pod_requests.items()), frozenset(conclusions.pod_limits.items())
+
+
+def _describe_lack_of_room(alone: Sequence[Answer], together: Sequence[Answer]) -> str | None:
+    """Return the first failure that only their sum has. In ``together``, objects such as Services follow the Pods."""
+    for before, after in zip(alone, together, strict=False):
+        if not before.refused and (findings := after.refusals or list(filter(is_shortage, after.warnings))):
+            return findings[0].summary
+    for other in together[len(alone) :]:  # their faults that no quota causes are reported already
+        if exceeded := [refusal for refusal in other.refusals if refusal.name == EXCEEDED_QUOTA]:
+            return f"for {other.subject.kind} {other.subject.name} beside it, {exceeded[0].summary}"
+    return None
