@@ -84,7 +84,10 @@ class FileGaps:
         """Return objects in each namespace that they can be in, and withdraw the admission of what they deploy."""
         if self._settings.has_context_namespace and default == self._planner.namespace:
             default = ""  # kubectl cannot apply a gap, so its context says nothing
-        return self._reach.place(found, file, default, notice.title)
+        pairs = ((item, name) for item in found for name in self._reach.list_namespaces(item, file))
+        reached = self._reach.follow_deployers([item._replace(namespace=name or default) for item, name in pairs])
+        reached.withdraw_admissions(notice.title)
+        return reached.unread
 
     def _note_skipped_patches(self, build: Sequence[Kustomization]) -> None:
         """Note a gap if the first kustomization of a build would change an object that was read from its file."""

@@ -93,3 +93,7 @@ class Delivery(NamedTuple):
         if self.overrides or not manifest["metadata"].get("namespace"):
             return changed(manifest, ("metadata", "namespace"), self.namespace)
         return manifest
+
+
+AS_READ: Final = Delivery()
+"""It neither moves nor omits an object, so that nothing has to be read again."""

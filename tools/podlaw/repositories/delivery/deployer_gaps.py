@@ -1,9 +1,11 @@
 """Notes a *gap* for each deployer that changes files of the checkout in a way that podlaw does not follow.
 
-Suppose that a HelmRelease with the ``targetNamespace`` shop takes values from a ConfigMap. Here, it counts as a
-*deployer*. Its chart is its *target*, and the rendering is a *content*. That rendering lacks those values, so its
-workloads were not read as they are deployed: each is ``Unread``. None of them counts as admitted any more, although a
-rejection still shows. And they are noted with the gap, which fails the run if shop has a LimitRange.
+A gap is a part of the input that was not read as it is deployed. Suppose that a HelmRelease with the
+``targetNamespace`` shop takes values from a ConfigMap. It is the *deployer*, its chart is its *target*, and podlaw's
+rendering is a *content*. That rendering lacks those values, so each of its objects is ``Unread``. Two things follow:
+
+1. Its workloads no longer count as admitted, although a rejection still shows.
+2. The HelmRelease gets a notice with these objects, which fails the run if shop has a LimitRange.
 """
 
 from collections import Counter
@@ -11,7 +13,7 @@ from collections.abc import Iterator
 from enum import Enum, auto
 from functools import cached_property
 from pathlib import Path
-from typing import Final
+from typing import Final, NamedTuple
 
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
@@ -47,8 +49,20 @@ class _Scope(Enum):
     """All, because a chart gets other values. If a second deployer installs it as rendered, its admissions stay."""
 
 
+class _Reading(NamedTuple):
+    """A target, what podlaw has read of it, and the settings of its deployer that were not applied to that."""
+
+    target: DeployedFolder
+    contents: list[Content]
+    unapplied: list[str]
+
+    @property
+    def reason(self) -> str:
+        return f"podlaw does not apply {', '.join(self.unapplied) or 'its values'}"
+
+
 class DeployerGaps:
-    """Finds the unread objects of each gap, and withdraws their admission. A ``title`` names a gap in messages."""
+    """Finds the unread objects of each gap, and withdraws their admission."""
 
     def __init__(self, deployed: Deployed) -> None:
         self._reach = GapReach(deployed)
@@ -60,7 +74,7 @@ class DeployerGaps:
         for deployer in self._reach.deployers:
             unread: list[Unread] = []
             for target in deployer.targets:
-                affected = self._withdraw_affected(target, deployer.subject.title)
+                affected = self._withdraw_affected(self._read(target), deployer.subject.title)
                 # No run fails for the upstream of a fork, nor for standard input, which may have the deployed objects.
                 if target.may_be_own_source and deployer.subject.file != STANDARD_INPUT:
                     unread += affected
@@ -72,62 +86,61 @@ class DeployerGaps:
                 files.update(item.file for item in unread)
         return files
 
+    def _read(self, target: DeployedFolder) -> _Reading:
+        contents = self._reach.list_contents(target)
+        return _Reading(target, contents, unapplied_settings(target, contents))
+
     def _note_gap(self, deployer: Deployer, unread: list[Unread]) -> None:
         """Swap the notice that a deployer is not checked for one about a gap, so that it is not reported twice."""
-        subject, unit, targets = deployer.subject, deployer.content.unit, deployer.targets
+        subject, unit = deployer.subject, deployer.content.unit
         old = next((item for item in unit.unchecked if item.title == subject.title and item.gap is None), None)
         if old and is_deployer(subject):  # `DeployerCheck` has given it the reason
-            text, clusters = old.text, {target.cluster for target in targets}
+            text, clusters = old.text, {target.cluster for target in deployer.targets}
         else:  # a HelmRelease, which has one target, or a deployer without a notice; no clusters means any
-            settings = ", ".join(unapplied_settings(targets[0], self._reach.list_contents(targets[0]))) or "its values"
-            text, clusters = f"podlaw does not apply {settings}: pipe `helm template` to `-f -`", set()
+            text, clusters = f"{self._read(deployer.targets[0]).reason}: pipe `helm template` to `-f -`", set()
 
         new = Notice(subject.title, text, subject.file, subject.line, name=UNAPPLIED_PATCH, identity=subject.identity)
         unit.unchecked = [*(item for item in unit.unchecked if item is not old), new]
         note_gap(unit, new, unread, self._reader.settings, clusters=clusters)
 
-    def _withdraw_affected(self, target: DeployedFolder, title: str) -> list[Unread]:
-        """Withdraw the admission of the objects of a target that unapplied settings may change, and return these."""
-        contents = self._reach.list_contents(target)
-        settings = unapplied_settings(target, contents)
-        scope = self._choose_scope(target, contents, settings)
+    def _withdraw_affected(self, reading: _Reading, deployer_title: str) -> list[Unread]:
+        """Withdraw the admission of all that the unapplied settings may change, and return those objects."""
+        target, scope = reading.target, self._choose_scope(reading)
         if scope is _Scope.NOTHING:
             return []
 
-        reason = f"{title} may change it: podlaw does not apply {', '.join(settings) or 'its values'}"
-        unread = []
-        for content in contents:
+        affected = [item._replace(namespace=move_namespace(item.namespace, target)) for item in self._scan(reading)]
+        for content in reading.contents:
             subjects = list_relevant(content)
             if scope is _Scope.PATCHED:
                 subjects = [subject for subject in subjects if may_patch(target.overlay, subject)]
-            if not (scope is _Scope.OTHER_RELEASE and self._is_deployed_as_read(content)):
-                withdraw_admission(content.unit, subjects, reason)
-            affected = [_as_unread(subject, content, target) for subject in subjects]
-            unread += self._reach.follow_deployers(affected, title)
+            affected += (_as_unread(subject, content, target) for subject in subjects)
+            keeps_admission = scope is _Scope.OTHER_RELEASE and self._is_deployed_as_read(content)
+            if not keeps_admission:
+                withdraw_admission(content.unit, subjects, f"{deployer_title} may change it: {reading.reason}")
 
-        unbuilt = self._scan_unbuilt(target, contents, settings)
-        moved = [item._replace(namespace=move_namespace(item.namespace, target)) for item in unbuilt]
-        return unread + self._reach.follow_deployers(moved, title)
+        reached = self._reach.follow_deployers(affected)
+        reached.withdraw_admissions(deployer_title)
+        return reached.unread
 
-    def _choose_scope(self, target: DeployedFolder, contents: list[Content], settings: list[str]) -> _Scope:
-        """Decide which objects of a target may differ from its contents, given the ``settings`` that are unapplied."""
+    def _choose_scope(self, reading: _Reading) -> _Scope:
+        target, contents, unapplied = reading
         if any(content.is_chart and has_other_values(content.settings, target) for content in contents):
             return _Scope.OTHER_RELEASE
-        if may_change_amounts(set(settings) - _PATCHES):  # requests, limits or replicas
+        if may_change_amounts(set(unapplied) - _PATCHES):  # requests, limits or replicas
             return _Scope.ALL
-        renames = not RENAMING_SETTINGS.isdisjoint(settings)
+        renames = not RENAMING_SETTINGS.isdisjoint(unapplied)
         if renames and any(self._copy_counts[key] > 1 for key in self._list_object_keys(target)):
             return _Scope.ALL
-        has_patches = not _PATCHES.isdisjoint(settings)
-        if has_patches or target.build_path in self._reader.failed_builds:  # the folder was then read without patches
-            return _Scope.PATCHED
-        return _Scope.NOTHING
+        has_failed = target.build_path in self._reader.failed_builds  # the folder was then read without patches
+        return _Scope.PATCHED if has_failed or _PATCHES.intersection(unapplied) else _Scope.NOTHING
 
-    def _scan_unbuilt(self, target: DeployedFolder, contents: list[Content], settings: list[str]) -> Iterator[Unread]:
-        """Yield the objects that no unit has, because only other values switch them on, or only a build shows them."""
+    def _scan(self, reading: _Reading) -> Iterator[Unread]:
+        """Yield the objects that no content has, because only other values switch them on, or only a build has them."""
+        target, contents, unapplied = reading
         if any(content.is_chart for content in contents):
             yield from scan_chart(target.folder, release_settings(target).namespace, self._reader)
-        elif "components" in settings or (target.build_path in self._reader.failed_builds and not contents):
+        elif "components" in unapplied or (target.build_path in self._reader.failed_builds and not contents):
             components = target.overlay.fields.get("components", ())
             build = self._reader.planner.discovery.kustomizations.as_flux_builds(target.folder, components)
             yield from scan_kustomizations(build, self._reader)

@@ -4,14 +4,15 @@ Suppose that the template ``apps/all.yaml.j2`` holds a LimitRange without a name
 deploys ``apps`` to the namespace shop, that is where the LimitRange is missing. And since the template may change the
 Application, the workloads that this one deploys no longer count as admitted.
 
-A gap counts wherever it might matter, so this module also follows targets that only *may* be in this checkout.
-:mod:`.deployed` has a table of these degrees of certainty.
+A gap counts wherever it might matter, so this module also follows targets, the folders that a deployer names, that only
+*may* be in this checkout. A namespace of "" means that none is written, and ``EVERYWHERE`` that it may be any.
 """
 
 from collections.abc import Iterable, Sequence
 from functools import cache
 from itertools import chain
 from pathlib import Path
+from typing import NamedTuple
 
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
 from podlaw.manifests.units.subjects import Subject
@@ -24,8 +25,22 @@ from podlaw.repositories.dividing.unread_objects import Role, Unread, role_of
 from podlaw.repositories.inputs.files import is_within, real
 
 
+class Reached(NamedTuple):
+    """The objects of a gap, with what the deployers among them lead to."""
+
+    unread: list[Unread]
+    contents: list[Content]
+    """What was read in the folders of those deployers."""
+
+    def withdraw_admissions(self, gap_title: str) -> None:
+        """Keep the workloads in those folders from counting as admitted."""
+        reason = f"it is deployed through {gap_title}, which is not checked"
+        for content in self.contents:
+            withdraw_admission(content.unit, content.subjects, reason)
+
+
 class GapReach:
-    """Tells which namespaces and further objects a gap concerns. A ``title`` names the gap in messages."""
+    """Tells which namespaces and further objects a gap concerns. It changes nothing."""
 
     def __init__(self, deployed: Deployed) -> None:
         self._deployed = deployed
@@ -52,56 +67,40 @@ class GapReach:
             contents += (content for file in files for content in self._deployed.contents.by_path.get(file, ()))
         return contents
 
-    def follow_deployers(self, found: Sequence[Unread], title: str) -> list[Unread]:
-        """Return the objects of a gap with what its deployers lead to, and withdraw the admission of that.
-
-        A deployer stays among them only if it takes files from this checkout, and not a chart from a registry.
-        """
-        deployers, reached = self._walk([item.deployer for item in found if item.deployer is not None])
-        for content in reached:
-            withdraw_admission(content.unit, content.subjects, f"it is deployed through {title}, which is not checked")
-
+    def follow_deployers(self, found: Sequence[Unread]) -> Reached:
+        """Follow the deployers among the objects of a gap, and those that they deploy."""
         unread = [item for item in found if item.deployer is None]
-        unread += (Unread(Role.DEPLOYER, namespace="", file=real(deployer.file)) for deployer in deployers)
-        # The gap may change where these deployers lead, so their constraints can be in any namespace.
-        unread += (Unread(Role.CONSTRAINT, EVERYWHERE, real(item.file)) for item in _select(Role.CONSTRAINT, reached))
-        return unread
-
-    def _walk(self, waiting: list[Subject]) -> tuple[list[Subject], list[Content]]:
-        """Follow deployers, and those that they deploy. Return the ones with folders here, and what is in these."""
-        deployers: list[Subject] = []
-        reached: list[Content] = []
+        waiting = [item.deployer for item in found if item.deployer is not None]
+        contents: list[Content] = []
         seen: set[Path] = set()
         while waiting:
             deployer = waiting.pop()
-            targets = self._deployed.locator.read_targets(deployer) or self._deployed.locator.guess_targets(deployer)
-            # The gap may change its source too, so a folder of this checkout counts whatever repository it names.
-            own_targets = [target for target in targets if target.may_be_own_source or self.list_contents(target)]
-            if any(target.path for target in own_targets):
-                deployers.append(deployer)
-            for target in own_targets:
+            targets = self._list_own_targets(deployer)
+            if any(target.path for target in targets):  # without a path, it takes a chart from a registry
+                unread.append(Unread(Role.DEPLOYER, namespace="", file=real(deployer.file)))
+            for target in targets:
                 new = [content for content in self.list_contents(target) if content.path not in seen]
                 seen.update(content.path for content in new)
-                reached += new
+                contents += new
                 waiting += _select(Role.DEPLOYER, new)
-        return deployers, reached
 
-    def place(self, found: Iterable[Unread], gap_file: Path, default_namespace: str, title: str) -> list[Unread]:
-        """Return the objects of a gap that is a file, such as a template, once for each namespace that they may be in.
+        # The gap may change where these deployers lead, so their constraints can be in any namespace.
+        unread += (Unread(Role.CONSTRAINT, EVERYWHERE, real(item.file)) for item in _select(Role.CONSTRAINT, contents))
+        return Reached(unread, contents)
 
-        A namespace of "" means that none is written, and ``EVERYWHERE`` that a deployer may choose any.
-        If the gap is a kustomization, its objects are written in other files, which may be deployed on their own.
-        This ends with :meth:`follow_deployers`, and so withdraws admissions too.
-        """
+    def _list_own_targets(self, deployer: Subject) -> list[DeployedFolder]:
+        """Return its targets in this checkout, whatever repository it names: the gap may change that too."""
+        targets = self._deployed.locator.read_targets(deployer) or self._deployed.locator.guess_targets(deployer)
+        return [target for target in targets if target.may_be_own_source or self.list_contents(target)]
+
+    def list_namespaces(self, item: Unread, gap_file: Path) -> set[str]:
+        """Return where an object of a gap may be. Unless the gap is a template, the object has a file of its own."""
         is_deployed = any(_certainly_deploys(target, gap_file) for target in self.targets)
-        placed = []
-        for item in found:
-            namespaces = set() if is_deployed else {item.namespace}  # without a deployer, it stays where it is written
-            for target in self.targets:
-                if any(is_within(file, self._possible_folders(target)) for file in (gap_file, item.file)):
-                    namespaces.add(move_namespace(item.namespace, target))
-            placed += [item._replace(namespace=name or default_namespace) for name in namespaces]
-        return self.follow_deployers(placed, title)
+        namespaces = set() if is_deployed else {item.namespace}  # without a deployer, it stays where it is written
+        for target in self.targets:
+            if any(is_within(file, self._possible_folders(target)) for file in (gap_file, item.file)):
+                namespaces.add(move_namespace(item.namespace, target))
+        return namespaces
 
 
 def _certainly_deploys(target: DeployedFolder, file: Path) -> bool:
