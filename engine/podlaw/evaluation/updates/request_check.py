@@ -6,8 +6,9 @@ something that a rule reads, such as the Namespace, a violation may be hidden. T
 """
 
 from collections.abc import Coroutine
+from copy import deepcopy
 from dataclasses import replace
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from podlaw.evaluation.doubts.lost_reads import LOST_FIELD
 from podlaw.evaluation.state import Call
@@ -26,21 +27,27 @@ from podlaw.v1 import policy_pb2 as pb
 _MISSING_INPUTS: Final = "missingInputs"
 
 
-def check_as_new(call: Call, minor: str) -> tuple[list[pb.Finding], list[pb.Finding]]:
-    """Return what rejects an update or leaves it unchecked, and the warnings. Kubernetes ``minor`` has admitted it."""
-    check = LocalHouseCheck(call, minor)
-    old, new = read(call.message.old_object, "old_object", check.kind, []), check.apply_update()
-    if call.message.subresource == "status" and _labels_and_annotations(old) == _labels_and_annotations(new):
-        return [], []  # only the status changes, which a new object does not have
+class UpdateFindings(NamedTuple):
+    """What the house rules say about an update. An *objection* rejects it, or leaves it "not checked"."""
 
-    evaluated_new = _run(check.evaluate_as_stored(new))
-    result = _run(check.check_update(old, evaluated_new))
-    warnings = _run(check.select_relevant(check.select_warnings, old, evaluated_new))
-    if result.regressions:
-        return [regression.finding for regression in result.regressions], warnings
-    if result.undecided:  # a rule that could reject cannot read a field
-        return [_mark_not_checked(finding) for finding in result.undecided], warnings
-    return _find_doubts(evaluated_new, check.kind, call), warnings
+    objections: list[pb.Finding]
+    warnings: list[pb.Finding]
+
+
+def check_as_new(call: Call, minor: str) -> UpdateFindings:
+    """Return the findings about an update that Kubernetes ``minor`` has admitted."""
+    check = LocalHouseCheck(call, minor)
+    old = read(call.message.old_object, "old_object", check.kind, errors=[])  # admission has read it without errors
+    new = check.apply_update()
+    if call.message.subresource == "status" and _labels_and_annotations(old) == _labels_and_annotations(new):
+        return UpdateFindings([], [])  # only the status changes, which a new object does not have
+
+    after = _run(check.evaluate_as_stored(new))
+    result = _run(check.check_update(old, after))
+    warnings = _run(check.select_relevant(check.select_warnings, old, after))
+    rejections = [regression.finding for regression in result.regressions]
+    undecided = list(map(_as_not_checked, result.undecided))  # a rule that could reject cannot read a field
+    return UpdateFindings(rejections or undecided or _find_doubts(after, check.kind, call), warnings)
 
 
 def _find_doubts(after: Revision, kind: str, call: Call) -> list[pb.Finding]:
@@ -50,7 +57,7 @@ def _find_doubts(after: Revision, kind: str, call: Call) -> list[pb.Finding]:
     a rule is undecided, or the list of violations is cut off; or the request lacks an input, such as the Namespace.
     """
     findings = [finding for finding in after.verdict.findings if not _is_about_missing_input(finding)]
-    if doubts := [_mark_not_checked(finding) for finding in findings if _casts_doubt_on_update(finding)]:
+    if doubts := [_as_not_checked(finding) for finding in findings if _casts_doubt_on_update(finding)]:
         return doubts
     if doubt := find_doubt(pb.Verdict(findings=findings, findings_left_out=after.verdict.findings_left_out)):
         return [warning_message(NOT_CHECKED, f"the {kind} cannot be checked against the house rules: {doubt.text}")]
@@ -59,25 +66,24 @@ def _find_doubts(after: Revision, kind: str, call: Call) -> list[pb.Finding]:
     return []
 
 
-def _mark_not_checked(finding: pb.Finding) -> pb.Finding:
-    """Give a finding the one name that makes the outcome "not checked"."""
-    finding.name = NOT_CHECKED  # beside a rejection, the rules give a doubt another name
-    return finding
+def _as_not_checked(finding: pb.Finding) -> pb.Finding:
+    """Return a copy with the one name that makes the outcome "not checked". Beside a rejection, it has another."""
+    renamed = deepcopy(finding)
+    renamed.name = NOT_CHECKED
+    return renamed
 
 
 def _casts_doubt_on_update(finding: pb.Finding) -> bool:
-    # A finding with a cause stands for a warning about new objects, such as an injected sidecar. An update gets none.
-    # And `HouseCheck.check_update` has already decided which unreadable fields count against the update.
-    if CAUSE in finding.explanation.more or is_about_unreadable_field(finding):
-        return False
-    return finding.name in (NOT_CHECKED, LOST_FIELD)
+    is_for_new_objects = CAUSE in finding.explanation.more  # such as the doubt about an injected sidecar
+    is_judged_already = is_about_unreadable_field(finding)  # by `HouseCheck.check_update`
+    return finding.name in (NOT_CHECKED, LOST_FIELD) and not is_for_new_objects and not is_judged_already
 
 
 def _find_missing_input(after: Revision, call: Call) -> pb.Finding | None:
-    """Return why a stored object is not checked without some input; None if the rules need no further one.
+    """Return why the changed object is not checked without some input; None if the rules need no further one.
 
     Its verdict as a new object misleads in two ways. If it has an old violation, that verdict names no missing input.
-    And a new Pod needs its RuntimeClass and PriorityClass, although a stored Pod has their values already. So the
+    And a new Pod needs its RuntimeClass and PriorityClass, although an existing Pod has their values already. So the
     object is evaluated again, with the violated rules silenced, and with its overhead and priority as final.
     """
     findings = after.verdict.findings
@@ -85,8 +91,7 @@ def _find_missing_input(after: Revision, call: Call) -> pb.Finding | None:
     if not violated_rules and not any(map(_is_about_missing_input, findings)):
         return None
 
-    request = engine_request(after.request, call.policy)
-    request = replace(request, silenced_rules=violated_rules, has_class_values=True)
+    request = replace(engine_request(after.request, call.policy), silenced_rules=violated_rules, has_class_values=True)
     known = {finding.summary for finding in findings}
     for finding in call.policy.evaluate(request, call.is_cancelled).findings:
         inputs = finding.explanation.get(_MISSING_INPUTS)

@@ -1,0 +1,95 @@
+"""Writes the condition that corrects a *cap*, a comparison of a ``sum of`` or ``max of`` limits with a bound.
+
+A container without a limit adds nothing to such a total. So the advice is the author's whole condition again, with a
+test for an unlimited container in front of the cap:
+
+    most > 4Gi                       (unlimited) or most > 4Gi
+    most is present and most > 4Gi   (unlimited) or (most is present and most > 4Gi)
+    not (most <= 4Gi)                not ((not (unlimited) and most <= 4Gi))
+
+The condition is edited as text, so that all else in it keeps the spelling of its author.
+"""
+
+from typing import NamedTuple
+
+from podlaw.engine.checker.enforced_limits import find_owner, write_call
+from podlaw.engine.checker.expressions import Checker
+from podlaw.engine.checker.terms import Term
+from podlaw.engine.syntax.effects import Deny
+from podlaw.engine.syntax.expression_tree import Tree, bare_names, expressions
+from podlaw.engine.syntax.rule_tree import Rule
+
+
+class Limit(NamedTuple):
+    """The read of a limit, such as `c.limits["cpu"]` or `enforcedLimit(pod, c, "cpu")`."""
+
+    read: Term
+    resource: Term
+
+
+class Cap(NamedTuple):
+    """A comparison, turned so that the rule applies if ``total operator bound``. The operator is ``>`` or ``>=``."""
+
+    comparison: Tree
+    is_negated: bool
+    """Whether the rule applies if the comparison is false, as it is written."""
+    total: Term
+    operator: str
+    bound: Term
+    aggregate: Term
+    """The `sum of` or `max of` within the total."""
+    limit: Limit
+    is_bare: bool
+    """Whether the total is only that aggregate, and not a multiple of it."""
+
+
+def write_remedy(cap: Cap, rule: Rule, checker: Checker) -> str:
+    """Return the advice about a cap in a rule."""
+    condition, declared_names = _find_condition(cap.comparison, rule, checker)
+    unlimited = _write_unlimited_test(cap, checker)
+    loops = cap.aggregate.tree.loops
+    visible_names = {*declared_names, *checker.fact_schema.inputs, *(loop.name for loop in loops)}
+    if not unlimited or not bare_names(loops, cap.aggregate.tree.where, cap.limit.resource.tree) <= visible_names:
+        return "test the limit of each container"  # the names in a definition mean nothing outside it
+
+    # An author needs this guard before the comparison, because `max of` is absent if all containers are unlimited.
+    total, comparison = cap.total.tree, str(cap.comparison)
+    guard = f"{total} is absent or " if cap.is_negated else f"{total} is present and "
+    guarded = f"({guard}{comparison})" if guard in condition else comparison
+    corrected = f"not ({unlimited}) and {guarded}" if cap.is_negated else f"({unlimited}) or {guarded}"
+    unguarded = condition.replace(guard, "")
+    whole = corrected if unguarded == comparison else unguarded.replace(comparison, f"({corrected})")
+
+    messages = [case.effect.message for case in rule.written_cases if isinstance(case.effect, Deny)]
+    may_show_absent = guard in condition and str(total) in bare_names(*messages)
+    remedy = f"write the condition as `{whole}`"
+    return f"{remedy}, and `{total} otherwise 0` in the message" if may_show_absent else remedy
+
+
+def _write_unlimited_test(cap: Cap, checker: Checker) -> str:
+    """Return the test that the aggregate's loop meets an unlimited container; "" if it cannot be written."""
+    container, pod = find_owner(cap.limit.read, "Container"), find_owner(cap.aggregate, "Pod")
+    if container is None or pod is None:
+        return ""
+    arguments = {"pod": pod.tree, "container": container.tree, "resource": cap.limit.resource.tree}
+    enforced = write_call("limit of the container", checker.policy, **arguments)
+    if not enforced:
+        return ""
+
+    test = f"{enforced} is absent"
+    # `c.limits[...]` also misses a pod-level limit, such as 16Gi. Without a calculation, the same bound fits that.
+    if cap.limit.read.operation == "index" and cap.is_bare:
+        test += f" or {enforced} {cap.operator} {cap.bound.tree}"
+    if where := cap.aggregate.tree.where:
+        test = f"({where}) and ({test})"
+    return "".join(f"any {loop.name} in {loop.source} where " for loop in cap.aggregate.tree.loops) + test
+
+
+def _find_condition(comparison: Tree, rule: Rule, checker: Checker) -> tuple[str, set[str]]:
+    """Return the whole expression around a comparison, and the names that its rule or definition uses."""
+    own = (source for source in checker.sources.values() if source.place.file == comparison.place.file)
+    for declaration in ((rule.bindings, rule.lets, rule.when, rule.written_cases), *own):
+        for root in expressions(declaration, Tree):
+            if str(comparison) in str(root) and any(node.place == comparison.place for node in root.walk()):
+                return str(root), bare_names(declaration)
+    return str(comparison), set()
