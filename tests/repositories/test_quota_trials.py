@@ -4,10 +4,9 @@ import pytest
 import yaml
 
 from tests.builders import container, deployment, limit_range, manifest, node, pod, quota, within
-from tests.repositories.manifests import words
+from tests.repositories.manifests import CHART, words
 from tests.repositories.quotas import autoscaler, budget, charts
 
-pytestmark = pytest.mark.usefixtures("rendered")
 RANGES = [limit_range("a", default={"memory": "128Mi"}), limit_range("b", default={"memory": "512Mi"})]
 
 
@@ -36,6 +35,7 @@ def test_a_quota_that_reports_usage_is_too_small_even_without_it(verdict, object
 
 
 @pytest.mark.parametrize(("pods", "status"), [("5", 1), ("6", 0)])
+@pytest.mark.usefixtures("rendered")
 def test_charts_together_exceed_a_quota_that_reports_usage(verdict, pods, status):
     files = charts(deployment(name="api", replicas=3), deployment(name="db", replicas=3))
     assert verdict(files, [quota({"pods": pods}, used={"pods": "1"})])[0] == status
@@ -73,6 +73,7 @@ def test_the_usage_of_others_counts_in_every_order(verdict, step, used, status):
 
 
 @pytest.mark.parametrize(("pods", "expected"), [("2", (1, "rejected")), ("4", (0, "admitted"))])
+@pytest.mark.usefixtures("rendered")
 def test_nodes_count_although_charts_share_the_namespace_default(verdict, pods, expected):
     files = charts(within("default", deployment(name="api")))
     shared = [within("default", item) for item in (deployment(), budget({"pods": "9"}))]
@@ -89,6 +90,7 @@ def test_the_advice_about_another_order_helps(repository):
 
 
 @pytest.mark.parametrize(("pods", "expected"), [("2", (1, "not checked")), ("3", (0, "admitted"))])
+@pytest.mark.usefixtures("rendered")
 def test_charts_with_their_own_limit_ranges_add_up_under_a_quota_that_may_apply(verdict, pods, expected):
     files = charts(deployment(name="api", replicas=2), deployment(name="db"))
     for name, own in zip(("api", "db"), RANGES, strict=True):
@@ -137,3 +139,27 @@ def test_a_service_that_exceeds_its_own_quota_puts_no_workload_in_doubt(reposito
     own = [within("", item) for item in (deployment(), service("a"), service("b"), budget({"services": "1"}))]
     ran = repository({"web.yaml": yaml.safe_dump_all([*own, RANGES[0]])})
     assert "1 rejected, 1 admitted" in words(ran)
+
+
+@pytest.mark.parametrize("step", [1, -1], ids=["lower default first", "higher default first"])
+def test_the_proposed_quota_suffices_in_every_order(repository, step):
+    objects = [deployment(replicas=3), *RANGES[::step]]
+    files = {"web.yaml": yaml.safe_dump_all(objects), "quota.yaml": yaml.safe_dump(budget({"limits.memory": "1Gi"}))}
+    proposed = repository(files, "-o", "yaml", command="quota").out
+    assert yaml.safe_load(proposed)["spec"]["hard"] == {"limits.memory": "2Gi"}  # an update adds a fourth Pod
+    assert repository({"quota.yaml": proposed}).status == 0
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("pods", "status"), [("5", 1), ("6", 0)])
+def test_charts_without_a_namespace_add_up_for_each_values_file(repository, pods, status):
+    files = {"quota.yaml": yaml.safe_dump(budget({"pods": pods}))}
+    for name in ("api", "web"):
+        template = yaml.safe_dump(within("", deployment(name=name, replicas=7)))
+        files |= {
+            f"{name}/Chart.yaml": CHART,
+            f"{name}/templates/web.yaml": template.replace("replicas: 7", "replicas: {{ .Values.replicas }}"),
+            f"{name}/values.yaml": "replicas: 1",
+            f"{name}/values-prod.yaml": "replicas: 3",
+        }
+    assert repository(files).status == status

@@ -14,21 +14,21 @@ from podlaw.analysis.orders import RANDOM_ORDER
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMIT_RANGE, Subject
 from podlaw.messages.responses.findings import labelled
-from podlaw.workloads.answer import Answer, Client
+from podlaw.workloads.answer import Answer, Ask
 from podlaw.workloads.namespace_findings import is_shortage
 from podlaw.workloads.scopes import select_namespaces
 from podlaw.workloads.trials import Trials
 
 
 def with_order_trials(
-    answers: Sequence[Answer], documents: Documents, client: Client, evaluate: Callable[[Documents], Iterable[Answer]]
+    answers: Sequence[Answer], documents: Documents, ask: Ask, evaluate: Callable[[Documents], Iterable[Answer]]
 ) -> Iterator[Answer]:
     """Yield the answers. One that fails only in another order fails as "not checked"."""
     reasons: dict[tuple[str, str], str] = {}
     known = {_key_of(answer) for answer in answers if answer.fails}
-    for name, namespaces in _list_competitors(answers, documents, client).items():
+    for name, namespaces in list_competitors(answers, documents, ask).items():
         selected = select_namespaces(documents, namespaces)
-        reordered = selected.with_units(partial(_put_first, name, namespaces))
+        reordered = selected.with_units(partial(put_first, name, namespaces))
         failures = {_key_of(trial): trial for trial in evaluate(reordered) if trial.fails}
         if failures.keys() <= known:
             continue
@@ -53,21 +53,22 @@ def _name_of(limit_range: Subject) -> str:
     return limit_range.name if limit_range.has_name else f"the one in {limit_range.place}"
 
 
-def _list_competitors(answers: Iterable[Answer], documents: Documents, client: Client) -> dict[str, set[str]]:
+def list_competitors(answers: Iterable[Answer], documents: Documents, ask: Ask) -> dict[str, set[str]]:
     """Return the name of each LimitRange that may set other defaults if it comes first, with its namespaces."""
     units = {unit.name: unit for unit in documents.units}
     samples = {(answer.unit, answer.subject.namespace): answer for answer in answers if len(answer.limit_ranges) > 1}
     competitors = defaultdict(set)
     for (unit, namespace), answer in samples.items():
         kubernetes = answer.version.minor if answer.version else ""
-        if Trials(units[unit], kubernetes, client, {}).order_matters(namespace, answer.limit_ranges):
+        if Trials(units[unit], kubernetes, ask, {}).order_matters(namespace, answer.limit_ranges):
             for limit_range in answer.limit_ranges[1:]:
                 competitors[_name_of(limit_range)].add(namespace)
     return competitors
 
 
-def _put_first(name: str, namespaces: Collection[str], unit: Documents) -> Documents:
-    ranges = {
+def put_first(name: str, namespaces: Collection[str], unit: Documents) -> Documents:
+    """Return a unit in whose namespaces a LimitRange comes first."""
+    ranges = unit.state.limit_ranges | {
         namespace: sorted(unit.state.constraints_in(namespace, LIMIT_RANGE), key=lambda one: _name_of(one) != name)
         for namespace in namespaces
     }

@@ -1,10 +1,12 @@
 """The quota that each namespace needs, and ResourceQuotas that provide it."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Final
 
+from podlaw.engine.values.grouping import grouped
+from podlaw.engine.values.quantity import parse
 from podlaw.manifests.json_path import at
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
@@ -16,6 +18,7 @@ from podlaw.workloads.answer import Answer, Ask, require_decided
 from podlaw.workloads.namespace_answers import with_namespaces
 from podlaw.workloads.namespace_findings import CONTROLLERS
 from podlaw.workloads.namespaces import Namespaces
+from podlaw.workloads.order_trials import list_competitors, put_first
 from podlaw.workloads.single_objects import answer_unit
 from podlaw.workloads.tool_comparison import ToolComparison
 
@@ -65,11 +68,13 @@ def quota_needs(
         return with_namespaces(evaluate_alone(documents), documents, ask, nodes)
 
     applied = ToolComparison(unit).applied
-    namespaces = Namespaces(evaluate_alone(applied), applied, ask, nodes)
+    as_written = Namespaces(evaluate_alone(applied), applied, ask, nodes)
+    reordered = [put_first(*first, applied) for first in list_competitors(as_written.answers, applied, ask).items()]
+    orders = [as_written, *(Namespaces(evaluate_alone(other), other, ask, nodes) for other in reordered)]
     results = []
     raised_quotas = dict(unit.state.quotas)
-    for namespace in namespaces.names:
-        if needs := namespaces.check(namespace):
+    for namespace in as_written.names:
+        if needs := _select_largest(need for order in orders for need in order.check(namespace)):
             existing = {quota.name: quota for quota in unit.state.constraints_in(namespace, QUOTA)}
             raised = _provide_quotas(existing, namespace, needs)
             places = {name: quota.place for name, quota in existing.items()}
@@ -79,6 +84,12 @@ def quota_needs(
     # Evaluate everything again, to show what more quota does not solve.
     tools = ToolComparison(replace(unit, state=replace(unit.state, quotas=raised_quotas)))
     return results, list(map(require_decided, tools.compare(evaluate(tools.applied), evaluate)))
+
+
+def _select_largest(needs: Iterable[QuotaNeed]) -> list[QuotaNeed]:
+    """Keep the largest need for each key of a quota: Kubernetes applies the defaults of LimitRanges in random order."""
+    by_key = grouped(needs, key=lambda need: (need["quota"], need["resource"]))
+    return [max(of_key, key=lambda need: parse(need["peak"]).exact) for of_key in by_key.values()]
 
 
 def without_idle_copies(namespaces: Sequence[NamespaceNeeds]) -> Iterator[NamespaceNeeds]:

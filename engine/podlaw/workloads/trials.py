@@ -18,7 +18,7 @@ from podlaw.manifests.units.subjects import LIMIT_RANGE, POD, Subject, reset_usa
 from podlaw.messages.responses.findings import labelled
 from podlaw.messages.responses.outcome import CAUSE
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Client
+from podlaw.workloads.answer import Answer, Ask
 from podlaw.workloads.ignoring import ORDER_OF_DEFAULTS
 from podlaw.workloads.namespace_answers import with_namespaces
 from podlaw.workloads.namespace_findings import EXCEEDED_QUOTA, is_shortage
@@ -30,16 +30,16 @@ _EMPTY_POD: Final = {"metadata": {"name": "empty"}, "spec": {"containers": [{"na
 class Trials:
     """Runs the trials of one unit, for one Kubernetes version."""
 
-    def __init__(self, unit: Documents, kubernetes: str, client: Client, defaults: dict[Hashable, Hashable]) -> None:
+    def __init__(self, unit: Documents, kubernetes: str, ask: Ask, defaults: dict[Hashable, Hashable]) -> None:
         """Several units can share ``defaults``, which keeps the results of :meth:`find_defaults`."""
         self.unit = unit
-        self.client = client
         self.find_shortage = cache(self._find_shortage)
         self._kubernetes = kubernetes
+        self._ask = ask
         self._defaults = defaults
         self._passed_alone: set[Hashable] = set()
         self._passed_together: set[Hashable] = set()
-        self._add_up = partial(with_namespaces, ask=client.ask, node_count=unit.state.count_nodes())
+        self._add_up = partial(with_namespaces, ask=ask, node_count=unit.state.count_nodes())
 
     def admit(self, subject: Subject, constraints: Iterable[Subject]) -> Answer:
         """Return the answer about one Pod or claim."""
@@ -101,7 +101,7 @@ class Trials:
         return not has_new_doubt and _describe_lack_of_room(alone, together) is None
 
     def _evaluate(self, trial: Documents, *, advice: bool = False) -> Iterator[Answer]:
-        return single_answers(trial, pb.EvaluateRequest(kubernetes=self._kubernetes, advice=advice), self.client.ask)
+        return single_answers(trial, pb.EvaluateRequest(kubernetes=self._kubernetes, advice=advice), self._ask)
 
     def _isolate(self, namespace: str, objects: Iterable[Subject], constraints: Iterable[Subject]) -> Documents:
         """Return a copy of the unit with only these objects and constraints, all in one namespace."""
