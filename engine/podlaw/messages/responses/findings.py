@@ -107,15 +107,10 @@ def add_changes(findings: Sequence[pb.Finding], fix: Fix) -> None:
 
 def _choose_note_carrier(rejections: Sequence[pb.Finding], fix: Fix) -> pb.Finding:
     """Return the rejection that gets the notes about the fix as a whole."""
-    for finding in rejections:
-        if finding.changes:
-            return finding
-    # There is no fix. If a single requirement prevents one, the notes go to the first reported rejection.
-    if len(fix.conflict) == 1:
-        for finding in rejections:
-            if finding.reported:
-                return finding
-    return rejections[0]
+    candidates = [finding for finding in rejections if finding.changes]
+    if not candidates and len(fix.conflict) == 1:  # a single requirement prevents a fix
+        candidates = [finding for finding in rejections if finding.reported]
+    return (candidates or rejections)[0]
 
 
 def _owner_path(path: str) -> str:

@@ -31,16 +31,16 @@ TABLE: Final = "Table"
 IN_TABLE: Final = "InTable"  # the words of the note that the table repeats
 BESIDE_TABLE: Final = "BesideTable"  # the note without those words
 
+FIX: Final = "Fix"
 QUOTA: Final = "Quota"
-"""The label of a line of advice about a quota."""
+"""The labels of the lines of advice about a harmless change, and about a quota."""
 
 
 class AdviceLine(NamedTuple):
-    """One line of advice; ``is_fix`` marks the harmless change. ``beside_table`` omits what ``table`` has."""
+    """One line of advice. ``beside_table`` omits what ``table`` has."""
 
     label: str
     text: str
-    is_fix: bool = False
     table: str = ""
     beside_table: str = ""
 
@@ -116,7 +116,7 @@ def fix_advice(changes: str, findings: Iterable[pb.Finding]) -> list[AdviceLine]
     notes = {key: text for finding in findings for key, text in finding.explanation.more.items()}
     lines = (
         AdviceLine("Cause", notes.get(_CAUSE, "")),
-        _alternative_advice(notes),
+        AdviceLine("Risky change" if _ALTERNATIVE_RISK in notes else FIX, notes.get(_ALTERNATIVE, "")),
         AdviceLine("Risk", notes.get(_ALTERNATIVE_RISK, "")),
         _quota_advice(notes, ALTERNATIVE_QUOTA_NEEDED),
         _changes_advice(notes, changes),
@@ -128,20 +128,11 @@ def fix_advice(changes: str, findings: Iterable[pb.Finding]) -> list[AdviceLine]
     return [line for line in lines if line.text]
 
 
-def _alternative_advice(notes: Mapping[str, str]) -> AdviceLine:
-    text = notes.get(_ALTERNATIVE, "")
-    if _ALTERNATIVE_RISK in notes:
-        return AdviceLine("Risky change", text)
-    return AdviceLine("Fix", text, is_fix=True)
-
-
 def _changes_advice(notes: Mapping[str, str], changes: str) -> AdviceLine:
     if _ALTERNATIVE in notes:
         # The alternative is shown first, so for the reader the changes are the second choice.
         return AdviceLine("Risky alternative", changes)
-    if RISK in notes:
-        return AdviceLine("Risky change", changes)
-    return AdviceLine("Fix", changes, is_fix=True)
+    return AdviceLine("Risky change" if RISK in notes else FIX, changes)
 
 
 def _quota_advice(notes: Mapping[str, str], key: str) -> AdviceLine:

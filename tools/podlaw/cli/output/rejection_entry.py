@@ -26,7 +26,7 @@ from podlaw.cli.output.style import Style
 from podlaw.manifests.objects.names import counted, listed
 from podlaw.manifests.objects.stored_pods import has_finished
 from podlaw.messages.responses.findings import beside_table, contradiction, explains, labelled
-from podlaw.messages.responses.fix_notes import QUOTA, AdviceLine, fix_advice
+from podlaw.messages.responses.fix_notes import FIX, QUOTA, AdviceLine, fix_advice
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
 from podlaw.workloads.change_text import fix_text
@@ -179,7 +179,7 @@ def _short_advice_lines(answer: Answer, style: Style) -> Iterator[Line]:
 def _advice_lines(advice: Iterable[AdviceLine], style: Style) -> Iterator[Line]:
     """Yield advice. Many objects can share what it says about a quota, so a report shows that once."""
     for item in advice:
-        hanging = len("Fix: ") if item.is_fix else 2
+        hanging = len("Fix: ") if item.label == FIX else 2
         paragraph = style.paragraph(f"{item.label}: {item.beside_table or item.text}", indent=2, hanging=hanging)
         lines: list[Line] = [*paragraph, *table_lines(item.table, namespace="")]
         if item.label == QUOTA:
