@@ -7,10 +7,8 @@ from typing import Any, Final
 import msgspec
 
 from podlaw.diagnosis.conclusions import DeathConclusions, PatchTarget
-from podlaw.engine import Request
-from podlaw.engine.policy import shipped_policy
 from podlaw.manifests.json_path import at, text_at
-from podlaw.workloads.shipped_questions import meaning_of
+from podlaw.workloads.shipped_questions import conclude, meaning_of
 
 INPUTS: Final = (
     "reportedState",
@@ -30,7 +28,7 @@ INPUTS: Final = (
 @lru_cache(maxsize=1024)
 def reports_success(name: str, status: str) -> bool:
     """Whether a condition or field of a status says that a custom resource works, or has done its work."""
-    return bool(_ask("failureState", reportedState={"type": name, "status": status}).get("isSuccess"))
+    return bool(conclude("failureState", reportedState={"type": name, "status": status}).get("isSuccess"))
 
 
 def death_sign(report: Any) -> str:
@@ -45,57 +43,52 @@ def death_sign(report: Any) -> str:
 
 def failure_hint(reason: str, value: Any) -> str:
     """Return what the spec of an object says about its failure, "" if nothing."""
-    return str(_ask("reportMeaning", clusterReport={"reason": reason, "about": value}).get("failureHint", ""))
+    return str(conclude("reportMeaning", clusterReport={"reason": reason, "about": value}).get("failureHint", ""))
 
 
 def patch_target(workload: Any, pod: Any = None) -> PatchTarget:
     """Return what a user should know before patching a workload."""
-    return msgspec.convert(_ask("patchTarget", patched={"workload": workload, "pod": pod}), PatchTarget)
+    return msgspec.convert(conclude("patchTarget", patched={"workload": workload, "pod": pod}), PatchTarget)
 
 
 def recreation_for(workload: Any, field: str) -> str:
     """Return how to change an immutable field of a workload, "" if the rules know no safe way."""
-    return str(_ask("patchTarget", patched={"workload": workload, "field": field}).get("recreation", ""))
+    return str(conclude("patchTarget", patched={"workload": workload, "field": field}).get("recreation", ""))
 
 
 def room_warning(workload: Any, replicas: int, capacity: int | None) -> str:
     """Return why an update may have no room if the nodes hold ``capacity`` of its new Pods; "" if it has room."""
     update = {"workload": workload, "replicas": replicas, "capacity": capacity}
-    return str(_ask("raisedRequest", plannedUpdate=update).get("roomWarning", ""))
+    return str(conclude("raisedRequest", plannedUpdate=update).get("roomWarning", ""))
 
 
 def retries_by_restart(workload: Any) -> bool:
     """Whether a restart is the way to end the back-off of a workload's controller. Otherwise an annotation is."""
-    return _ask("backOff", backingOff=workload).get("retryBy") == "restart"
+    return conclude("backOff", backingOff=workload).get("retryBy") == "restart"
 
 
 def added_part(evidence: Mapping[str, Any]) -> str:
     """Return what a rejection shows of the parts that admission adds to a Pod, "" if nothing."""
-    return str(_ask("addedPart", rejectedPod=evidence).get("addedPart", ""))
+    return str(conclude("addedPart", rejectedPod=evidence).get("addedPart", ""))
 
 
 def rejecting_bounds(message: str, limit_ranges: list[Any]) -> str:
     """Return the bounds that a rejection quotes, with their LimitRange; "" unless exactly one has them."""
     evidence = {"message": " ".join(message.split()), "limitRanges": limit_ranges}
-    return str(_ask("rejectingBounds", rejectedPod=evidence).get("rejectingBounds", ""))
+    return str(conclude("rejectingBounds", rejectedPod=evidence).get("rejectingBounds", ""))
 
 
 def update_advice(workload: Any, pod: Any, topic: str) -> str:
     """Return what lets an unfinished update get past a Pod that is not ready, "" if the rules know nothing."""
     update = {"workload": workload, "pod": pod, "topic": topic}
-    return str(_ask("updateObstacle", unfinishedUpdate=update).get("updateAdvice", ""))
+    return str(conclude("updateObstacle", unfinishedUpdate=update).get("updateAdvice", ""))
 
 
 def pressure_advice(pod: Any, node: Any) -> str:
     """Return which pressure keeps a Pod away from a node, "" if none does or something else does too."""
-    return str(_ask("nodeEligibility", waitingPod=pod, candidateNode=node).get("pressureAdvice", ""))
+    return str(conclude("nodeEligibility", waitingPod=pod, candidateNode=node).get("pressureAdvice", ""))
 
 
 def death_of(evidence: Mapping[str, Any]) -> DeathConclusions:
     """Return the cause of an eviction or a kill, and the advice; nothing if the evidence names no cause."""
-    return msgspec.convert(_ask("death", death=evidence), DeathConclusions)
-
-
-def _ask(question: str, **inputs: Any) -> Mapping[str, Any]:
-    """Return the conclusions by their names in ``facts.yaml``. One is absent if no rule applies."""
-    return shipped_policy().parts["diagnosis"].evaluate(Request(inputs, question=question)).conclusions
+    return msgspec.convert(conclude("death", death=evidence), DeathConclusions)

@@ -87,8 +87,12 @@ def fill_places(fields: Iterable[Field]) -> None:
             else:
                 name = source.label
                 line, column = positions[path].key
-            file = name.encode("utf-8", "backslashreplace").decode()  # a file name can be any bytes
-            place.CopyFrom(pb.Place(file=file, line=line, column=column))
+            place.CopyFrom(pb.Place(file=valid_unicode(name), line=line, column=column))
+
+
+def valid_unicode(text: str) -> str:
+    """Return a text as valid Unicode: a file name can be any bytes."""
+    return text.encode("utf-8", "backslashreplace").decode()
 
 
 def field_at(answer: Answer, path: str) -> tuple[Subject, FieldPath]:

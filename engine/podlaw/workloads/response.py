@@ -28,7 +28,7 @@ from podlaw.workloads.changes import Change, Run, compare_runs, run_pipeline
 from podlaw.workloads.local_client import LocalClient
 from podlaw.workloads.outcomes import as_reported, input_warnings
 from podlaw.workloads.pipeline import answers
-from podlaw.workloads.places import Field, fill_places, finding_fields, origin_fields
+from podlaw.workloads.places import Field, fill_places, finding_fields, origin_fields, valid_unicode
 from podlaw.workloads.run_remarks import version_warning
 from podlaw.workloads.unit_versions import describe_versions
 from podlaw.workloads.verdict import judge
@@ -175,7 +175,7 @@ def manifests_message(found: Sequence[Answer], documents: Documents) -> pb.Evalu
     verdict = judge(found, documents)
     return pb.EvaluateManifestsResponse(
         objects=objects,
-        errors=map(_valid_unicode, documents.errors),
+        errors=map(valid_unicode, documents.errors),
         skipped=documents.skipped,
         notes=documents.notes,
         outcome=f"ADMISSION_{verdict.outcome.name}",
@@ -194,24 +194,17 @@ def _suggest_namespaces(found: Sequence[Answer], documents: Documents) -> list[s
 
 
 def _notice_message(notice: Notice) -> pb.Notice:
-    place = pb.Place(file=_valid_unicode(notice.file), line=notice.line, column=notice.column)
-    return pb.Notice(
-        title=_valid_unicode(notice.label), text=_valid_unicode(notice.text), place=place, name=notice.name
-    )
-
-
-def _valid_unicode(text: str) -> str:
-    """Return a text as valid Unicode: a file name can be any bytes."""
-    return text.encode("utf-8", "backslashreplace").decode()
+    place = pb.Place(file=valid_unicode(notice.file), line=notice.line, column=notice.column)
+    return pb.Notice(title=valid_unicode(notice.label), text=valid_unicode(notice.text), place=place, name=notice.name)
 
 
 def _object_message(answer: Answer) -> pb.ObjectAnswer:
     return pb.ObjectAnswer(
-        title=_valid_unicode(answer.label),
+        title=valid_unicode(answer.label),
         outcome=f"ADMISSION_{answer.outcome.name}",
-        reason=_valid_unicode(answer.reason),
+        reason=valid_unicode(answer.reason),
         kind=answer.subject.kind,
-        errors=map(_valid_unicode, answer.error_texts),
+        errors=map(valid_unicode, answer.error_texts),
         orders=answer.orders,
         answers=answer.later,
         shortages=answer.shortages,

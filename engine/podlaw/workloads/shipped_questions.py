@@ -21,10 +21,15 @@ class ReportMeaning(msgspec.Struct, frozen=True, rename="camel"):
     rejected_by: str = ""
 
 
+def conclude(question: str, **inputs: Any) -> Mapping[str, Any]:
+    """Return the conclusions by their names in ``facts.yaml``. One is absent if no rule applies."""
+    return shipped_policy().parts["diagnosis"].evaluate(Request(inputs, question=question)).conclusions
+
+
 def ask_shipped_rules(question: str, inputs: dict[str, Any]) -> Mapping[str, Any]:
-    """Return the conclusions; none if an input is malformed."""
+    """Like :func:`conclude`, but return no conclusions if an input is malformed."""
     try:
-        return shipped_policy().parts["diagnosis"].evaluate(Request(inputs, question=question)).conclusions
+        return conclude(question, **inputs)
     except RequestError:
         return {}
 

@@ -16,7 +16,7 @@ from podlaw.manifests.units.subjects import POD, Subject, reset_usage
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask
 from podlaw.workloads.double_counting import keys_in_use
-from podlaw.workloads.namespace_request import evaluated_template
+from podlaw.workloads.namespace_request import read_quota_usage
 from podlaw.workloads.single_objects import single_answers
 
 
@@ -43,7 +43,7 @@ def with_stand_in_uid(subject: Subject) -> Any:
 
 def _is_counted(answer: Answer, unit: Documents) -> bool:
     """Whether the quotas of a unit report usage of all that a Pod takes of them."""
-    taken = evaluated_template(answer.subject, answer.verdict or pb.Verdict()).quota_usage
+    taken = read_quota_usage(answer.verdict or pb.Verdict())
     return set(taken) <= keys_in_use(unit.quotas_of(answer.subject))
 
 
