@@ -83,16 +83,15 @@ def answer_files(
     """Evaluate the ``documents`` that were read from the files of a request, with its options."""
     client = LocalClient(policy, is_cancelled, (RequestError, UnsupportedRequest))
     version = versions_of_request(request, policy.minors).control_plane
-    kubernetes, notice = version.minor, version.notice
-    minor_of(policy.outline, kubernetes)  # an unknown version is one error, not one for each object
+    minor_of(policy.outline, version.minor)  # an unknown version is one error, not one for each object
     _check_other_version(request.compare_with, policy)
 
     expand_pods(request.node)
-    if notice:
-        documents.warnings.append(version_warning(notice))
+    if version.notice:
+        documents.warnings.append(version_warning(version.notice))
 
     options = pb.EvaluateRequest(
-        kubernetes=kubernetes, trace=request.trace, advice=request.advice, orders=request.orders
+        kubernetes=version.minor, trace=request.trace, advice=request.advice, orders=request.orders
     )
     assume_control_plane(options, control_plane)
     questions = [pb.EvaluateRequest(question=question, node=request.node) for question in request.questions]

@@ -185,11 +185,9 @@ def _drop_uncertain(response: pb.EvaluateResponse, unknown_resources: Iterable[s
     rejections = rejections_among(verdict.findings)
     certain = [finding for finding in rejections if finding.explanation.resource not in uncertain]
 
-    if any(finding.reported for finding in certain):
+    if not is_rejected(verdict) or any(finding.reported for finding in certain):
         del verdict.findings[:]
         verdict.findings.extend(certain)
-    elif not is_rejected(verdict):
-        del verdict.findings[:]
     else:
         # The rejection may be due to the unknown amounts alone, so it is withdrawn.
         response.ClearField("orders")

@@ -14,7 +14,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from podlaw.analysis.node_report import NodeSurvey
-from podlaw.engine import FieldViolation, RequestError
+from podlaw.engine import RequestError
 from podlaw.evaluation.doubts.unknown_requests import why_requests_unknown
 from podlaw.evaluation.nodes.node_conclusions import FitConclusions, NodeConclusions, Unknown, read_conclusions
 from podlaw.evaluation.nodes.node_findings import add_findings
@@ -43,10 +43,8 @@ def check_assumed_usage(survey: NodeSurvey) -> None:
 
     The rest of a node's state comes from a cluster, so its errors are only findings.
     """
-    errors: list[FieldViolation] = []
-    for answer in survey.details:
-        if answer.question == ASSUMED_USAGE:
-            errors += (error for error in answer.refused if error.field.startswith(ASSUMED_USAGE))
+    answers = (answer for answer in survey.details if answer.question == ASSUMED_USAGE)
+    errors = [error for answer in answers for error in answer.refused if error.field.startswith(ASSUMED_USAGE)]
     if errors:
         raise RequestError(errors)
 

@@ -61,9 +61,7 @@ def _find_doubts(after: Revision, kind: str, call: Call) -> list[pb.Finding]:
         return doubts
     if doubt := find_doubt(pb.Verdict(findings=findings, findings_left_out=after.verdict.findings_left_out)):
         return [warning_message(NOT_CHECKED, f"the {kind} cannot be checked against the house rules: {doubt.text}")]
-    if missing_input := _find_missing_input(after, call):
-        return [missing_input]
-    return []
+    return _find_missing_input(after, call)
 
 
 def _as_not_checked(finding: pb.Finding) -> pb.Finding:
@@ -79,8 +77,8 @@ def _casts_doubt_on_update(finding: pb.Finding) -> bool:
     return finding.name in (NOT_CHECKED, LOST_FIELD) and not is_for_new_objects and not is_judged_already
 
 
-def _find_missing_input(after: Revision, call: Call) -> pb.Finding | None:
-    """Return why the changed object is not checked without some input; None if the rules need no further one.
+def _find_missing_input(after: Revision, call: Call) -> list[pb.Finding]:
+    """Return why the changed object is not checked without some input; nothing if the rules need no further one.
 
     Its verdict as a new object misleads in two ways. If it has an old violation, that verdict names no missing input.
     And a new Pod needs its RuntimeClass and PriorityClass, although an existing Pod has their values already. So the
@@ -89,7 +87,7 @@ def _find_missing_input(after: Revision, call: Call) -> pb.Finding | None:
     findings = after.verdict.findings
     violated_rules = tuple(finding.name for finding in rejections_among(findings))
     if not violated_rules and not any(map(_is_about_missing_input, findings)):
-        return None
+        return []
 
     request = replace(engine_request(after.request, call.policy), silenced_rules=violated_rules, has_class_values=True)
     known = {finding.summary for finding in findings}
@@ -97,12 +95,12 @@ def _find_missing_input(after: Revision, call: Call) -> pb.Finding | None:
         inputs = finding.explanation.get(_MISSING_INPUTS)
         if inputs and violated_rules:  # the text of the finding could name a silenced rule, so it gets another
             text = f"the request has no {inputs}, which a rule for new objects needs: add that to the request"
-            return warning_message(NOT_CHECKED, text)
+            return [warning_message(NOT_CHECKED, text)]
         # The engine tries example values for a missing input. With one of them, a rule may meet an unreadable field.
         is_new_doubt = finding.name == NOT_CHECKED and finding.summary not in known
         if inputs or is_new_doubt:
-            return finding_message(finding)
-    return None
+            return [finding_message(finding)]
+    return []
 
 
 def _is_about_missing_input(finding: pb.Finding) -> bool:

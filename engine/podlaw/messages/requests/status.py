@@ -96,9 +96,7 @@ def _status(code: int, message: str, reason: str) -> status_pb2.Status:
 def _busy() -> status_pb2.Status:
     message = "too many evaluations are running or queued; retry later"
     status = _status(code_pb2.RESOURCE_EXHAUSTED, message, "BUSY")
-    retry = error_details_pb2.RetryInfo()
-    retry.retry_delay.seconds = 1
-    status.details.add().Pack(retry)
+    status.details.add().Pack(error_details_pb2.RetryInfo(retry_delay={"seconds": 1}))
     return status
 
 

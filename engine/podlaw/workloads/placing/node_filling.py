@@ -150,11 +150,10 @@ class NodeFiller:
             return list(nodes.values())
         if name := bound_node(subject.value):
             return [nodes[name]] if name in nodes else []
-        if len(nodes) == 1 and not is_daemon(subject):  # there is no choice to make, as in the call with one Node
-            return list(nodes.values())
 
+        has_choice = len(nodes) != 1 or is_daemon(subject)  # one Node is used anyway, as in the call with one Node
         selection = selection_of(subject.value)
-        if selection is None:
+        if selection is None or not has_choice:
             return list(nodes.values())
 
         key = repr(selection)
@@ -230,9 +229,7 @@ def _explain_no_room(subject: Subject, search: NodeSearch, nodes: Sequence[Node]
     usable = [search.results[node.name] for node in tried if is_usable(node)]
 
     # An unknown fit goes before a no, and among equals, a usable Node goes before a tainted one.
-    usable_first = [*usable, *results]
-    unknown_fits = [result for result in usable_first if not is_definite(result)]
-    shown = unknown_fits[0] if unknown_fits else usable_first[0]
+    shown = min([*usable, *results], key=is_definite)
 
     # A tainted Node leaves the fit unknown, but must not hide that all usable ones are full.
     if not is_definite(shown) and usable and all(map(is_definite, usable)):

@@ -75,10 +75,8 @@ class NodeTrials:
 
         # A large node has one report on all its Pods, which saves a request for each of them.
         report = node.shared_report
-        if report is None:
+        if report is None or is_fixed or assumes_usage:  # a report is made without these changes
             return ask_rules()
-        if is_fixed or assumes_usage:
-            return ask_rules()  # the report was made without these changes
 
         is_template = subject.owner is not None
         has_statistics = bool(node.state.summary or node.state.metrics)
