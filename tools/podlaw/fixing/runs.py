@@ -1,10 +1,11 @@
 """The result of rendering and evaluating a draft, with keys that find the same object in the run of another draft."""
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import NamedTuple
 
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import CLAIM, POD, Subject
 from podlaw.repositories.dividing.units import PLAIN
@@ -86,22 +87,13 @@ class Run:
     def created_by(self, key: ObjectKey) -> list[AnswerKey]:
         """Return the keys of the answers about the Pods and claims of an object."""
         owner = self.objects[key]
-        in_file = self._by_file[key.unit, owner.source and owner.source.label]
-        return [candidate for candidate in in_file if _is_within(self.answers[candidate].subject, owner)]
+        same_source = self._by_source[key.unit, id(owner.source)]
+        return [other for other in same_source if self.answers[other].subject.path[: len(owner.path)] == owner.path]
 
     @cached_property
-    def _by_file(self) -> dict[tuple[str, str | None], list[AnswerKey]]:
-        """The keys of the answers, by their unit and the label of their source."""
-        keys = defaultdict(list)
-        for key, answer in self.answers.items():
-            source = answer.subject.source
-            keys[key.unit, source and source.label].append(key)
-        return keys
-
-
-def _is_within(subject: Subject, owner: Subject) -> bool:
-    """Whether a subject is a part of an object. A template can render several sources with one label."""
-    return subject.source is owner.source and subject.path[: len(owner.path)] == owner.path
+    def _by_source(self) -> dict[tuple[str, int], list[AnswerKey]]:
+        """The keys of the answers, by unit and ``id`` of the source: a template can render several with one label."""
+        return grouped(self.answers, key=lambda key: (key.unit, id(self.answers[key].subject.source)))
 
 
 def _index_answers(answers: Iterable[Answer]) -> dict[AnswerKey, Answer]:

@@ -13,7 +13,6 @@ from podlaw.fixing.proposals import FieldChange
 from podlaw.fixing.runs import ObjectKey, Run
 from podlaw.manifests.json_path import Steps, at, path_text
 from podlaw.manifests.problems.notices import in_unit
-from podlaw.manifests.units.subjects import Subject
 from podlaw.messages.responses.outcome import amounts_by_path
 from podlaw.repositories.dividing.units import PLAIN
 from podlaw.repositories.inputs.files import real
@@ -58,22 +57,19 @@ def find_side_effects(before: Run, after: Run, random_fields: Callable[[], set[R
     changed_objects = {field.key for field in changed_fields}
     fixed_objects = {key for key in changed_objects if _changes_as_advised(key, before, after)}
 
-    effects = set()
-    for field in changed_fields:
-        is_intended = (
-            field.key in fixed_objects and field.path and _is_part_of_fix(after.objects[field.key], field.path)
-        )
-        if not is_intended:
-            effects.add(field)
-
+    intended = {field for field in changed_fields if field.key in fixed_objects and _is_part_of_fix(field, after)}
+    effects = changed_fields - intended
     if effects:  # finding the random fields takes another rendering
         effects -= random_fields()
     return sorted(effects, key=str)
 
 
-def _is_part_of_fix(subject: Subject, path: Steps) -> bool:
+def _is_part_of_fix(field: RunDifference, after: Run) -> bool:
     """Whether a field is a request or limit, or a checksum, which only makes Pods start again."""
-    return _RESOURCES in path or bool(_CHECKSUM.fullmatch(str(at(subject.value, path))))
+    if not field.path:  # the whole object has come or gone
+        return False
+    value = at(after.objects[field.key].value, field.path)
+    return _RESOURCES in field.path or bool(_CHECKSUM.fullmatch(str(value)))
 
 
 def _changes_as_advised(owner: ObjectKey, before: Run, after: Run) -> bool:
