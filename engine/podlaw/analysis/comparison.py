@@ -216,17 +216,13 @@ def _find_cause(before: Verdict, after: Verdict, changes: Iterable[ChangedStatem
 
     versioned = [rule for rule in rules if is_between(rule.since) or is_between(rule.until)]
     rejecting = {finding.rule for finding in (*before.refusals, *after.refusals)}
-    versioned_and_rejecting = [rule for rule in versioned if rule in rejecting]
+    suspects = [rule for rule in versioned if rule in rejecting]
 
     # If the same amounts get another outcome, the rule that rejects is to blame: its definitions can have versions.
     has_same_amounts = not any(change.kind == "value" for change in changes)
-    if has_same_amounts and before.is_rejected != after.is_rejected:
-        rejecting_same_amounts = [rule for rule in rules if rule in rejecting]
-    else:
-        rejecting_same_amounts = []
-
-    suspects = versioned_and_rejecting or rejecting_same_amounts or versioned or rules
-    return suspects[0] if suspects else None
+    if not suspects and has_same_amounts and before.is_rejected != after.is_rejected:
+        suspects = [rule for rule in rules if rule in rejecting]
+    return next(iter(suspects or versioned or rules), None)
 
 
 def _find_concluding_rule(changes: Iterable[ChangedStatement], trace: Iterable[Firing]) -> RuleReference | None:
