@@ -108,7 +108,7 @@ class _Editor:
     def edits(self, changes: Changes) -> tuple[Edit, ...]:
         """Return the edits for the changes of one object."""
         result: list[Edit] = []
-        additions: dict[FieldPath, dict[str, Any]] = defaultdict(dict)  # by their nearest ancestor that exists
+        additions: dict[Found, dict[str, Any]] = defaultdict(dict)  # by their nearest ancestor that exists
         for path, new in changes.items():
             place = self._places[path]
             exists = place.path == path
@@ -117,10 +117,10 @@ class _Editor:
             elif exists:
                 result.append(self._remove_entry(place))
             elif new:
-                set_nested(additions[place.path], map(str, path[len(place.path) :]), new)
+                set_nested(additions[place], map(str, path[len(place.path) :]), new)
 
-        for path, entries in additions.items():
-            result.append(self._add_entries(path, entries))
+        for place, entries in additions.items():
+            result.append(self._add_entries(place, entries))
         return tuple(dict.fromkeys(result))  # through aliases, several fields lead to one place
 
     def _index(self, position: Position) -> int:
@@ -175,9 +175,8 @@ class _Editor:
             begin = comma.start()
         return self._make_edit(begin, end, "")
 
-    def _add_entries(self, path: FieldPath, entries: Mapping[str, Any]) -> Edit:
-        """Add entries to the mapping at a path, in the style in which it is written."""
-        place = next(place for place in self._places.values() if place.path == path)
+    def _add_entries(self, place: Found, entries: Mapping[str, Any]) -> Edit:
+        """Add entries to the mapping at a place, in the style in which it is written."""
         begin = self._value_begin(place)
         if self._text.startswith("{", begin):
             return self._add_after_brace(begin + 1, entries)

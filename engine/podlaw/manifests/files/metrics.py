@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from podlaw.engine.errors import FieldViolation
 from podlaw.engine.values.quantity import try_parse
-from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.json_path import at, fields_at, items_at, text_at
 from podlaw.manifests.problems.missing_constraints import is_incomplete
 from podlaw.manifests.problems.reasons import INVALID
 
@@ -78,11 +78,7 @@ def _read_items(value: Any, path: str, errors: list[FieldViolation]) -> Iterator
 
 def _implied_kind(value: Any) -> str:
     """Return the kind that the fields of an object show, or "". Go's typed client clears ``kind``."""
-    if isinstance(value, dict):
-        for key, kind in _KIND_BY_FIELD.items():
-            if key in value:
-                return kind
-    return ""
+    return next((kind for key, kind in _KIND_BY_FIELD.items() if key in fields_at(value)), "")
 
 
 def _summarize_node(item: Any, path: str, node: Any, errors: list[FieldViolation]) -> dict[str, Any]:

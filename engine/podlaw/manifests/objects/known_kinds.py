@@ -57,8 +57,6 @@ class KnownKindReader:
         else:
             result = self._read_object(subject)
 
-        if not mistakes:
-            return result
         return result._replace(warnings=[place.make_warning(subject.title, mistake) for mistake in mistakes])
 
     def _read_constraint(self, constraint: Subject, misspelt: Sequence[Misspelling]) -> ReadResult:

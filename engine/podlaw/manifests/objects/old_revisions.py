@@ -1,7 +1,6 @@
 """Finds the ReplicaSets in an export that their owners keep only for a rollback."""
 
 import re
-from collections import defaultdict
 from collections.abc import Sequence
 from typing import Any, Final
 
@@ -12,18 +11,12 @@ _REVISION_KEYS: Final = ("deployment.kubernetes.io/revision", "rollout.argoproj.
 
 def find_old_revisions(items: Sequence[Any]) -> set[int]:
     """Return the positions of the ReplicaSets without Pods whose owner has a later revision in the list."""
-    positions_by_owner: dict[str, list[int]] = defaultdict(list)
-    for position, item in enumerate(items):
-        owner = text_at(item, "metadata", "ownerReferences", 0, "uid")
-        if owner and _read_revision(item):
-            positions_by_owner[owner].append(position)
+    owners = [text_at(item, "metadata", "ownerReferences", 0, "uid") for item in items]
+    revisions = list(map(_read_revision, items))
+    latest = dict(sorted(zip(owners, revisions, strict=True)))  # a higher revision replaces a lower one
 
-    old: set[int] = set()
-    for positions in positions_by_owner.values():
-        latest = max(_read_revision(items[position]) for position in positions)
-        earlier = (position for position in positions if _read_revision(items[position]) < latest)
-        old.update(position for position in earlier if _has_no_pods(items[position]))
-    return old
+    earlier = (position for position, owner in enumerate(owners) if owner and 0 < revisions[position] < latest[owner])
+    return {position for position in earlier if _has_no_pods(items[position])}
 
 
 def _read_revision(item: Any) -> int:

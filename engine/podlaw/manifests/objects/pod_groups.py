@@ -63,8 +63,7 @@ class PodGroup(Record, frozen=True):
 
         for key, defaults in self.entry.get("defaults", {}).items():
             if containers := objects_at(template, "spec", key):
-                spec = template["spec"] | {key: list(_fill_defaults(containers, defaults))}
-                template = template | {"spec": spec}
+                template = changed(template, ("spec", key), list(_fill_defaults(containers, defaults)))
         for name in self.entry.get("ownFields", ()):
             if at(template, ("spec", name)) is not None:
                 template = changed(template, ("spec", name), None)

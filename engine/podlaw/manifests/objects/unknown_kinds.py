@@ -13,7 +13,7 @@ from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.manifests.files.file_types import is_object
-from podlaw.manifests.json_path import text_at
+from podlaw.manifests.json_path import items_at, text_at
 from podlaw.manifests.objects.kinds import Kinds, group_of
 from podlaw.manifests.problems.empty_labels import fill_empty_labels
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE, MissingConstraints
@@ -42,7 +42,7 @@ def read_unknown_kind(
 
     if is_surrounding(subject):
         return ReadResult(stored=subject)
-    if strays := describe_stray_objects(subject.value.get("items"), place, kinds, default_namespace):
+    if strays := describe_stray_objects(items_at(subject.value, "items"), place, kinds, default_namespace):
         return strays._replace(stored=subject)
     return _guess_purpose(subject, place, kinds, written_namespace)
 
@@ -83,10 +83,8 @@ def _guess_purpose(subject: Subject, place: Place, kinds: Kinds, written_namespa
     )
 
 
-def describe_stray_objects(items: Any, place: Place, kinds: Kinds, default_namespace: str) -> ReadResult | None:
+def describe_stray_objects(items: list[Any], place: Place, kinds: Kinds, default_namespace: str) -> ReadResult | None:
     """Say that objects of known kinds are not checked, because their list is not of the kind List; None if none is."""
-    if not isinstance(items, list):
-        return None
     strays = [item for item in items if is_object(item) and kinds.find(text_at(item, "kind"), item)]
     if not strays:
         return None

@@ -199,11 +199,8 @@ class ClusterState:
         """Return the LimitRanges or ResourceQuotas of a namespace; its own replace common ones of the same name."""
         by_namespace = self._constraints_by_namespace(kind)
         local = by_namespace.get(namespace, [])
-        constraints = list(local)
-        for common in by_namespace.get(EVERYWHERE, ()):
-            if all(common.name != constraint.name for constraint in local):
-                constraints.append(common)
-        return constraints
+        common = by_namespace.get(EVERYWHERE, ())
+        return local + [constraint for constraint in common if all(constraint.name != own.name for own in local)]
 
     def all_constraints_in(self, namespace: str) -> list[Subject]:
         """Return both the LimitRanges and the ResourceQuotas of a namespace."""
@@ -385,10 +382,9 @@ class ClusterState:
             return subject.unknown_usage
         if reason := self.missing_constraints_in(subject.namespace):
             return reason
-        for kind in self.deciding_classes(subject):
-            for namespace in (subject.namespace, EVERYWHERE):
-                if reason := self.missing_objects.get((kind, namespace), ""):
-                    return reason
+        for kind, namespace in product(self.deciding_classes(subject), (subject.namespace, EVERYWHERE)):
+            if reason := self.missing_objects.get((kind, namespace)):
+                return reason
         return ""
 
 
