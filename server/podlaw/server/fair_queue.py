@@ -7,9 +7,7 @@ import itertools
 from collections import deque
 from collections.abc import Iterator
 
-
-class QueueFull(Exception):
-    """There is no room for another item of this caller."""
+from podlaw.messages.requests.status import BusyError
 
 
 class FairQueue[Item]:
@@ -37,13 +35,13 @@ class FairQueue[Item]:
     def put(self, caller: str, item: Item) -> Item | None:
         """Add an item behind the others of its caller. Return the item that was dropped to make room, if any.
 
-        :raises QueueFull: if the queue is full, and the caller would have as many waiting items as any other.
+        :raises BusyError: if the queue is full, and the caller would have as many waiting items as any other.
         """
         dropped = None
         if self._size >= self._max_size:
             busiest = max(self._waiting, key=self._count_waiting, default=caller)
             if self._count_waiting(busiest) <= self._count_waiting(caller) + 1:
-                raise QueueFull
+                raise BusyError
             dropped = self._waiting[busiest][-1]
             self.remove(busiest, dropped)
 
