@@ -25,7 +25,7 @@ from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.manifests.objects.pod_groups import condition
 from podlaw.manifests.objects.rollouts import update_progress
 from podlaw.manifests.units.subjects import CLAIM, EXCEEDED_QUOTA, POD, Subject
-from podlaw.workloads.answer import Answer, Ask, RefusedQuestion, changes_of, with_changes
+from podlaw.workloads.answer import Answer, RefusedQuestion, changes_of, with_changes
 
 _BACK_OFF: Final = "The controller waits longer after each rejection, and does not notice when a quota has room again."
 
@@ -62,15 +62,13 @@ class Diagnosis:
         return any(symptom.is_failure for symptom in self.symptoms)
 
 
-def diagnose(
-    answers: Iterable[Answer], live_units: Mapping[str, LiveUnit], causes: Causes, ask: Ask
-) -> list[Diagnosis]:
+def diagnose(answers: Iterable[Answer], live_units: Mapping[str, LiveUnit], causes: Causes) -> list[Diagnosis]:
     """Return a diagnosis for each answer. If a workload has several answers, only the first gets the symptoms."""
     diagnoses = []
     seen = set()
     for answer in answers:
         key = answer.unit, answer.subject.object_key
-        diagnoses.append(_diagnose_one(answer, live_units[answer.unit], causes, ask, with_symptoms=key not in seen))
+        diagnoses.append(_diagnose_one(answer, live_units[answer.unit], causes, with_symptoms=key not in seen))
         seen.add(key)
     return diagnoses
 
@@ -88,12 +86,12 @@ def with_manager_notes(diagnosis: Diagnosis, stored: Any, inventory: Inventory) 
     return replace(diagnosis, notes=diagnosis.notes + notes, is_managed=bool(manager_note))
 
 
-def _diagnose_one(answer: Answer, live_unit: LiveUnit, causes: Causes, ask: Ask, *, with_symptoms: bool) -> Diagnosis:
+def _diagnose_one(answer: Answer, live_unit: LiveUnit, causes: Causes, *, with_symptoms: bool) -> Diagnosis:
     live = live_unit.find(answer.subject)
     observation = live.observation
 
     # The rules took the object for a new one. Correct their answer if it exists.
-    answer, notes = as_update(answer, live_unit.unit, ask)
+    answer, notes = as_update(answer, live_unit.unit, causes.ask)
     answer = replace(answer, why_not_checked=answer.why_not_checked or live.immutable_change)
     answer = apply_quota_room(answer, live_unit)
     diagnosis = Diagnosis(answer, notes=notes)

@@ -145,10 +145,8 @@ class Inventory:
         for group in items_at(self._discover("/apis", "the API groups"), "groups"):
             is_custom = "." in group["name"]
             is_meant = not qualifier or qualifier.endswith(group["name"])
-            if is_custom and is_meant:
-                resource = self._find_in_group(word, group)
-                if resource is not None:
-                    return resource
+            if is_custom and is_meant and (resource := self._find_in_group(word, group)):
+                return resource
         return None
 
     def _find_in_group(self, word: str, group: Any) -> Resource | None:

@@ -11,6 +11,7 @@ from podlaw.cluster.errors import UnreadableError
 from podlaw.diagnosis.inventory import Inventory, name_of
 from podlaw.diagnosis.merging import applied
 from podlaw.diagnosis.questions import recreation_for
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import at, fields_at, steps_of, text_at
 from podlaw.manifests.objects.kinds import Kinds, shipped_kinds
@@ -62,11 +63,8 @@ def merge_with_stored(unit: Documents, inventory: Inventory, kinds: Kinds) -> No
 
 def _subject_positions(unit: Documents) -> dict[tuple[object, ...], list[int]]:
     """Return the indexes of the Pods and claims in ``unit.subjects``, by the key and the place of their object."""
-    positions: dict[tuple[object, ...], list[int]] = {}
-    for position, subject in enumerate(unit.subjects):
-        if subject.kind not in LIMITING:
-            positions.setdefault((subject.object_key, subject.place), []).append(position)
-    return positions
+    positions = (position for position, subject in enumerate(unit.subjects) if subject.kind not in LIMITING)
+    return grouped(positions, lambda position: (unit.subjects[position].object_key, unit.subjects[position].place))
 
 
 def _record_previous(
