@@ -383,7 +383,7 @@ class ClusterState:
         if reason := self.missing_constraints_in(subject.namespace):
             return reason
         for kind, namespace in product(self.deciding_classes(subject), (subject.namespace, EVERYWHERE)):
-            if reason := self.missing_objects.get((kind, namespace)):
+            if reason := self.missing_objects.get((kind, namespace), ""):
                 return reason
         return ""
 
