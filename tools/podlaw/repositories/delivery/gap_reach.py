@@ -8,7 +8,7 @@ A gap counts wherever it might matter, so this module also follows targets, the 
 *may* be in this checkout. A namespace of "" means that none is written, and ``EVERYWHERE`` that it may be any.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Hashable, Iterable, Sequence
 from functools import cache
 from itertools import chain
 from pathlib import Path
@@ -72,15 +72,15 @@ class GapReach:
         unread = [item for item in found if item.deployer is None]
         waiting = [item.deployer for item in found if item.deployer is not None]
         contents: list[Content] = []
-        seen: set[Path] = set()
+        seen: set[Hashable] = set()
         while waiting:
             deployer = waiting.pop()
             targets = self._list_own_targets(deployer)
             if any(target.path for target in targets):  # without a path, it takes a chart from a registry
                 unread.append(Unread(Role.DEPLOYER, namespace="", file=real(deployer.file)))
             for target in targets:
-                new = [content for content in self.list_contents(target) if content.path not in seen]
-                seen.update(content.path for content in new)
+                new = [content for content in self.list_contents(target) if _key_of(content) not in seen]
+                seen.update(map(_key_of, new))
                 contents += new
                 waiting += _select(Role.DEPLOYER, new)
 
@@ -101,6 +101,11 @@ class GapReach:
             if any(is_within(file, self._possible_folders(target)) for file in (gap_file, item.file)):
                 namespaces.add(move_namespace(item.namespace, target))
         return namespaces
+
+
+def _key_of(content: Content) -> Hashable:
+    """Tell the readings of one path apart: a chart has one for each release, and a file one for each namespace."""
+    return content.path, content.unit, content.settings.release, content.delivery
 
 
 def _certainly_deploys(target: DeployedFolder, file: Path) -> bool:
