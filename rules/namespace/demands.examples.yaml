@@ -110,6 +110,11 @@ examples of:
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 3, duringUpdates: 3, atFullScale: 3, peak: 3, raiseTo: 3}
+  - about: only the nodes that it selects and tolerates count
+    given: {object: {kind: DaemonSet, podlaw: {nodes: 2}}, template: {}, nodeCount: 3}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 2, duringUpdates: 2, atFullScale: 2, peak: 2, raiseTo: 2}
   - given: {object: {kind: DaemonSet, metadata: {name: web, uid: a}}, template: {}, status: {desiredNumberScheduled: 2}}
     concludes:
       quotaNeeds:

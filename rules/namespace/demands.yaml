@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: demands
-version: 0.3.3
+version: 0.3.4
 about: What each object needs of the ResourceQuotas, with all that its controller creates.
 
 # The first four rules note autoscalers and claims. The last one uses these notes to work out the demand of each object.
@@ -318,7 +318,7 @@ define:
   nodes:
     about: On how many nodes a DaemonSet runs, if that is known.
     given: {object: Object}
-    is: object.existing.desiredNodes otherwise nodeCount
+    is: object.existing.desiredNodes otherwise object.eligibleNodes otherwise nodeCount
   isIdle:
     about: Whether a workload gets no Pods, because it is a Deployment that starts paused, or a Job of another controller.
     given: {object: Object}

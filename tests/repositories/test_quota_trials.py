@@ -150,16 +150,81 @@ def test_the_proposed_quota_suffices_in_every_order(repository, step):
     assert repository({"quota.yaml": proposed}).status == 0
 
 
+def chart_with_values(name, values):
+    """Return a chart without a namespace. `values` are its replicas by values file; by default, it has a database."""
+    web, db = (yaml.safe_dump(within("", deployment(name=one, replicas=7))) for one in (name, f"{name}-db"))
+    template = web.replace("replicas: 7", "replicas: {{ .Values.replicas }}")
+    template += "{{ if .Values.db }}\n---\n" + db.replace("replicas: 7", "replicas: 1") + "{{ end }}\n"
+    files = {f"{name}/values-{file}.yaml": f"{{replicas: {count}, db: false}}" for file, count in values.items()}
+    return files | {
+        f"{name}/Chart.yaml": CHART,
+        f"{name}/templates/web.yaml": template,
+        f"{name}/values.yaml": "{replicas: 1, db: true}",
+    }
+
+
 @pytest.mark.renderers
+@pytest.mark.parametrize("large", ["prod", "prd"])
 @pytest.mark.parametrize(("pods", "status"), [("5", 1), ("6", 0)])
-def test_charts_without_a_namespace_add_up_for_each_values_file(repository, pods, status):
-    files = {"quota.yaml": yaml.safe_dump(budget({"pods": pods}))}
-    for name in ("api", "web"):
-        template = yaml.safe_dump(within("", deployment(name=name, replicas=7)))
-        files |= {
-            f"{name}/Chart.yaml": CHART,
-            f"{name}/templates/web.yaml": template.replace("replicas: 7", "replicas: {{ .Values.replicas }}"),
-            f"{name}/values.yaml": "replicas: 1",
-            f"{name}/values-prod.yaml": "replicas: 3",
-        }
+def test_charts_without_a_namespace_add_up_for_each_values_file(repository, large, pods, status):
+    files = chart_with_values("api", {large: 3, "dev": 1}) | chart_with_values("web", {large: 3, "dev": 1})
+    assert repository(files | {"quota.yaml": yaml.safe_dump(budget({"pods": pods}))}).status == status
+
+
+@pytest.mark.usefixtures("rendered")
+@pytest.mark.parametrize("small", ["local", "test"])
+@pytest.mark.parametrize(("pods", "status"), [("5", 1), ("6", 0)])
+def test_a_chart_needs_room_beside_the_largest_overlay(repository, small, pods, status):
+    files = charts(within("", deployment(replicas=3))) | {"quota.yaml": yaml.safe_dump(budget({"pods": pods}))}
+    for overlay, replicas in ((small, 1), ("prod", 3)):
+        files[f"api/{overlay}/kustomization.yaml"] = "resources: [api.yaml]"
+        files[f"api/{overlay}/api.yaml"] = yaml.safe_dump(deployment(name="api", replicas=replicas))
     assert repository(files).status == status
+
+
+def running_pod(owner):
+    value = pod(container(limits={"memory": "800Mi"}, requests={"memory": "800Mi"}), name=f"{owner}-5d8f7-abcde")
+    reference = {
+        "apiVersion": "apps/v1",
+        "kind": "ReplicaSet",
+        "name": f"{owner}-5d8f7",
+        "uid": "2",
+        "controller": True,
+    }
+    value["metadata"] |= {"uid": "1", "labels": {"pod-template-hash": "5d8f7"}, "ownerReferences": [reference]}
+    return value | {"status": {"phase": "Running"}}
+
+
+@pytest.mark.parametrize("in_one_file", [True, False], ids=["one file", "two files"])
+@pytest.mark.parametrize("others", [[], [within("blog", budget({"limits.memory": "1Gi"}))]], ids=["alone", "with blog"])
+@pytest.mark.parametrize(
+    "limit",
+    [quota({"limits.memory": "1Gi"}, {"limits.memory": "800Mi"}), budget({"limits.memory": "1Gi"})],
+    ids=["with usage", "new"],
+)
+@pytest.mark.parametrize(("owner", "replicas", "status"), [("api", 3, 1), ("api", 1, 0), ("web", 3, 0)])
+def test_an_audit_counts_running_pods_in_a_quota_that_may_apply(  # noqa: PLR0913, PLR0917
+    repository, in_one_file, others, limit, owner, replicas, status
+):
+    export = yaml.safe_dump_all([*others, limit, running_pod(owner)])
+    web = yaml.safe_dump(within("", deployment(container(limits={"memory": "128Mi"}), replicas=replicas)))
+    files = {"all.yaml": f"{export}---\n{web}"} if in_one_file else {"export.yaml": export, "web.yaml": web}
+    assert repository(files, command="audit").status == status
+
+
+@pytest.mark.parametrize("namespace", ["shop", ""], ids=["its own", "without a namespace"])
+@pytest.mark.parametrize(("pods", "status"), [("1", 1), ("2", 0)])
+def test_a_daemon_set_needs_quota_only_for_the_nodes_that_it_runs_on(verdict, namespace, pods, status):
+    agent, nodes = daemon_set(), [node(f"node-{number}") for number in range(4)]
+    agent["spec"]["template"]["spec"]["nodeSelector"] = {"pool": "gpu"}
+    for selected in nodes[:3]:
+        selected["metadata"]["labels"] = {"pool": "gpu"}
+    nodes[0]["spec"] = {"taints": [{"key": "reserved", "effect": "NoSchedule"}]}
+    assert verdict({}, [within(namespace, agent), *nodes, budget({"pods": pods})])[0] == status
+
+
+@pytest.mark.usefixtures("rendered")
+@pytest.mark.parametrize(("pods", "status"), [("2", 1), ("3", 0)])
+def test_the_nodes_of_a_named_file_count_for_a_chart(repository, pods, status):
+    files = charts(daemon_set()) | {"cluster.yaml": yaml.safe_dump_all([*NODES, budget({"pods": pods})])}
+    assert repository(files, "-f", "cluster.yaml", "-f", "agent").status == status

@@ -31,8 +31,9 @@ def _form_pools(trials: Trials, doubts: Iterable[DoubtfulConstraints]) -> Iterab
     """Group the doubts that give the same defaults to the same workloads, beside the same other objects."""
     pools = defaultdict(list)
     for doubt in doubts:
-        if not doubt.constraints or any(item.unknown_resources or read_usage(item) for item in doubt.constraints):
-            continue  # they are unknown, or partly used
+        is_unknown = not doubt.constraints or any(item.unknown_resources for item in doubt.constraints)
+        if is_unknown or any(map(read_usage, doubt.constraints)) or trials.find_occupied(doubt.constraints):
+            continue  # the usage of a quota would be lost in a pool
         if defaults := trials.find_defaults(doubt.namespace, doubt.constraints):
             pools[defaults, frozenset(doubt.places), *doubt.quota_users].append(doubt)
     return pools.values()
@@ -58,4 +59,4 @@ def _passes(trials: Trials, pool: _Pool) -> bool:
     namespace, places, users = pool[0].namespace, pool[0].places, pool[0].quota_users  # the same in the whole pool
     own = [item for item in trials.unit.subjects if item.namespace == namespace and item.place in places]
     others = [item for item in users if item.kind not in OBJECT_INPUTS or item.place not in places]
-    return trials.admits_all(namespace, own + others, constraints, adds_up=bool(users))
+    return trials.admits_all(namespace, own + others, constraints)

@@ -6,9 +6,10 @@ quota. If it updates an existing Deployment, the stored one is sent in the same 
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
-from podlaw.manifests.json_path import text_at
+from podlaw.manifests.json_path import changed, text_at
+from podlaw.manifests.objects.delivery import OWN_NOTES
 from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.problems.variable_marks import SIGN_OF_VARIABLE
 from podlaw.manifests.units.state import ClusterState
@@ -18,6 +19,8 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
 from podlaw.workloads.namespace_members import Member
 from podlaw.workloads.namespace_request import evaluated_template, namespace_object, namespace_request
+from podlaw.workloads.placing.node_eligibility import runs_on
+from podlaw.workloads.placing.pod_identity import is_daemon
 from podlaw.workloads.trimmed_pods import with_stand_in_uid
 
 
@@ -32,6 +35,7 @@ class NamespaceQuestion(NamedTuple):
     ask: Ask
     kubernetes: str
     node_count: int
+    nodes: Sequence[Any]
     validates_templates: bool
 
     def build_objects(self) -> list[pb.NamespaceObject]:
@@ -80,6 +84,10 @@ class NamespaceQuestion(NamedTuple):
         manifest = with_stand_in_uid(member.subject)
         if member.subject.source:
             manifest = member.subject.source.delivery.note_deployer(manifest)
+        for daemon in filter(is_daemon, (answer.subject for answer in member.answers if answer.quotas)):
+            # If it runs on none of the Nodes, these are only a sample of the cluster.
+            if count := sum(runs_on(daemon.value, node, if_unknown=True) for node in self.nodes):
+                manifest = changed(manifest, (OWN_NOTES, "nodes"), count)
         sent = namespace_object(member.subject.kind, manifest, templates)
         sent.unknown_usage = any(self._has_unknown_usage(answer) for answer in member.answers)
 

@@ -44,7 +44,8 @@ class Namespaces:
         self.answers = list(answers)
         self.unit = unit
         self.ask = ask
-        self._node_count = node_count or unit.state.count_nodes()
+        self._node_count = node_count
+        self._nodes = [] if node_count else unit.state.list_nodes()
         self._members = MemberIndex(self.unit.state.objects, self.answers)
 
         verdicts = [answer.verdict for answer in self.answers if answer.verdict is not None]
@@ -96,7 +97,8 @@ class Namespaces:
             state=self.unit.state,
             ask=self.ask,
             kubernetes=self._kubernetes,
-            node_count=self._node_count,
+            node_count=self._node_count or len(self._nodes),
+            nodes=self._nodes,
             validates_templates=validates_templates,
         )
         return self._evaluate(question, may_retry=True)

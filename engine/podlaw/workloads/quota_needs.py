@@ -19,6 +19,7 @@ from podlaw.workloads.namespace_answers import with_namespaces
 from podlaw.workloads.namespace_findings import CONTROLLERS
 from podlaw.workloads.namespaces import Namespaces
 from podlaw.workloads.order_trials import list_competitors, put_first
+from podlaw.workloads.scopes import select_namespaces
 from podlaw.workloads.single_objects import answer_unit
 from podlaw.workloads.tool_comparison import ToolComparison
 
@@ -69,8 +70,10 @@ def quota_needs(
 
     applied = ToolComparison(unit).applied
     as_written = Namespaces(evaluate_alone(applied), applied, ask, nodes)
-    reordered = [put_first(*first, applied) for first in list_competitors(as_written.answers, applied, ask).items()]
-    orders = [as_written, *(Namespaces(evaluate_alone(other), other, ask, nodes) for other in reordered)]
+    orders = [as_written]
+    for name, competing in list_competitors(as_written.answers, applied, ask).items():
+        reordered = put_first(name, competing, select_namespaces(applied, competing))
+        orders.append(Namespaces(evaluate_alone(reordered), reordered, ask, nodes))
     results = []
     raised_quotas = dict(unit.state.quotas)
     for namespace in as_written.names:

@@ -6,15 +6,15 @@ namespaces have constraints that differ only in their names, so a trial that has
 
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
-from functools import cache, partial
-from itertools import chain, takewhile
+from functools import cache
+from itertools import chain
 from typing import Final
 
 from podlaw.analysis.orders import RANDOM_ORDER
 from podlaw.manifests.json_path import fields_at
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import OBJECT_INPUTS, ClusterState
-from podlaw.manifests.units.subjects import LIMIT_RANGE, POD, Subject, reset_usage
+from podlaw.manifests.units.subjects import LIMIT_RANGE, POD, QUOTA, Subject, reset_usage
 from podlaw.messages.responses.findings import labelled
 from podlaw.messages.responses.outcome import CAUSE
 from podlaw.v1 import policy_pb2 as pb
@@ -34,12 +34,13 @@ class Trials:
         """Several units can share ``defaults``, which keeps the results of :meth:`find_defaults`."""
         self.unit = unit
         self.find_shortage = cache(self._find_shortage)
+        """Each workload of a doubt asks the same. The arguments must be tuples."""
         self._kubernetes = kubernetes
         self._ask = ask
         self._defaults = defaults
         self._passed_alone: set[Hashable] = set()
         self._passed_together: set[Hashable] = set()
-        self._add_up = partial(with_namespaces, ask=ask, node_count=unit.state.count_nodes())
+        self._nodes = unit.state.list_nodes()
 
     def admit(self, subject: Subject, constraints: Iterable[Subject]) -> Answer:
         """Return the answer about one Pod or claim."""
@@ -62,7 +63,7 @@ class Trials:
 
     def find_rejection(self, subject: Subject, constraints: Sequence[Subject]) -> str | None:
         """Return why constraints reject a Pod or claim, in any order."""
-        key = str(subject.value), _key_without_names(constraints)
+        key = _key_alone(subject, constraints)
         if key in self._passed_alone:
             return None
         trial = self.admit(subject, constraints)
@@ -72,31 +73,38 @@ class Trials:
         self._passed_alone.add(key)
         return None
 
+    def find_occupied(self, constraints: Iterable[Subject]) -> str | None:
+        """Return the namespace of a quota, if running Pods are known to use it."""
+        namespaces = (constraint.namespace for constraint in constraints if constraint.kind == QUOTA)
+        return next(filter(self.unit.state.used_by_replacements.get, namespaces), None)
+
     def _find_shortage(self, namespace: str, users: Sequence[Subject], constraints: Sequence[Subject]) -> str | None:
-        """Return how the quotas lack room for all their ``users``, with all replicas."""
+        """Return how the quotas lack room for all objects that use them. Also note which of these pass alone."""
         unused = [reset_usage(constraint) for constraint in constraints]  # their usage may include the users
-        constraints_key = _key_without_names(unused)
-        key = tuple(map(_demand_key, users)), constraints_key
+        occupied = self.find_occupied(constraints)
+        key = tuple(map(_demand_key, users)), _key_without_names(unused), occupied
         if key in self._passed_together:
             return None
-        trial = self._isolate(namespace, users, unused)
+        trial = self._isolate(occupied or namespace, users, unused)
+        if occupied:
+            trial.state.used_by_replacements = self.unit.state.used_by_replacements
         alone = list(self._evaluate(trial))
         admitted = (answer.subject for answer in alone if not answer.refused and not answer.why_not_checked)
-        self._passed_alone.update((str(subject.value), constraints_key) for subject in admitted)
-        shortage = _describe_lack_of_room(alone, list(self._add_up(alone, trial)))
+        self._passed_alone.update(_key_alone(subject, unused) for subject in admitted)
+        shortage = _describe_lack_of_room(alone, list(with_namespaces(alone, trial, self._ask)))
         if shortage is None:
             self._passed_together.add(key)
         return shortage
 
-    def admits_all(self, namespace: str, objects: list[Subject], constraints: list[Subject], *, adds_up: bool) -> bool:
-        """Whether constraints admit each object, and with ``adds_up``, whether they certainly have room for all."""
+    def admits_all(self, namespace: str, objects: Iterable[Subject], constraints: Sequence[Subject]) -> bool:
+        """Whether constraints certainly admit each object, and have room for all."""
         trial = self._isolate(namespace, objects, map(reset_usage, constraints))
-        one_by_one = (next(self._evaluate(trial.with_state(trial.state, [subject]))) for subject in trial.subjects)
-        alone = list(takewhile(lambda answer: answer.verdict is not None and not answer.refused, one_by_one))
-        admits_each = len(alone) == len(trial.subjects)
-        if not admits_each or not adds_up:
-            return admits_each
-        together = list(self._add_up(alone, trial))
+        alone: list[Answer] = []
+        for subject in trial.subjects:  # not in batches, so that the first rejection ends the work
+            alone += self._evaluate(trial.with_state(trial.state, [subject]))
+            if alone[-1].verdict is None or alone[-1].refused:
+                return False
+        together = list(with_namespaces(alone, trial, self._ask)) if trial.state.quotas else alone
         has_new_doubt = any(after.reason != before.reason for before, after in zip(alone, together, strict=False))
         return not has_new_doubt and _describe_lack_of_room(alone, together) is None
 
@@ -106,7 +114,8 @@ class Trials:
     def _isolate(self, namespace: str, objects: Iterable[Subject], constraints: Iterable[Subject]) -> Documents:
         """Return a copy of the unit with only these objects and constraints, all in one namespace."""
         moved = [item if item.namespace == namespace else replace(item, namespace=namespace) for item in objects]
-        state = ClusterState(surroundings=self.unit.state.surroundings, user=self.unit.state.user)
+        surroundings, user = self.unit.state.surroundings, self.unit.state.user
+        state = ClusterState(surroundings=surroundings, user=user, shared_nodes=self._nodes)
         for constraint in constraints:
             state.add(replace(constraint, namespace=namespace))
         state.objects += (item for item in moved if item.kind not in OBJECT_INPUTS)
@@ -117,6 +126,10 @@ class Trials:
 def read_usage(constraint: Subject) -> dict[str, object]:
     """Return the amounts other than 0 that a quota reports as used."""
     return {name: amount for name, amount in fields_at(constraint.value, "status", "used").items() if amount != "0"}
+
+
+def _key_alone(subject: Subject, constraints: Iterable[Subject]) -> Hashable:
+    return str(subject.value), _key_without_names(constraints)
 
 
 def _key_without_names(constraints: Iterable[Subject]) -> Hashable:

@@ -98,6 +98,8 @@ class ClusterState:
 
     other_units: Sequence[ClusterState] = field(default=(), repr=False, compare=False)
     """The states of the whole input, whose StorageClasses may be in the same cluster."""
+    shared_nodes: Sequence[Any] = field(default=(), repr=False, compare=False)
+    """The Nodes that the user has named for all units."""
     listed_classes: set[str] = field(default_factory=set)
     """The kinds of classes that a cluster has listed in full."""
 
@@ -206,9 +208,10 @@ class ClusterState:
         """Return both the LimitRanges and the ResourceQuotas of a namespace."""
         return [constraint for kind in LIMITING for constraint in self.constraints_in(namespace, kind)]
 
-    def count_nodes(self) -> int:
-        """Return how many Nodes are among the objects."""
-        return len({item.name for item in self.objects if item.kind == "Node"})
+    def list_nodes(self) -> list[Any]:
+        """Return the Nodes among the objects, each once, or else the shared ones."""
+        by_name = {item.name: item.value for item in self.objects if item.kind == "Node"}
+        return list(by_name.values() or self.shared_nodes)
 
     def limited_namespaces(self) -> set[str]:
         """Return the namespaces that have a LimitRange or ResourceQuota."""

@@ -52,18 +52,24 @@ def write_remedy(cap: Cap, rule: Rule, checker: Checker) -> str:
     if not unlimited or not bare_names(loops, cap.aggregate.tree.where, cap.limit.resource.tree) <= visible_names:
         return "test the limit of each container"  # the names in a definition mean nothing outside it
 
-    # An author needs this guard before the comparison, because `max of` is absent if all containers are unlimited.
-    total, comparison = cap.total.tree, str(cap.comparison)
-    guard = f"{total} is absent or " if cap.is_negated else f"{total} is present and "
+    remedy = f"write the condition as `{_insert_test(unlimited, cap, condition)}`"
+    messages = [case.effect.message for case in rule.written_cases if isinstance(case.effect, Deny)]
+    may_show_absent = _guard_of(cap) in condition and str(cap.total.tree) in bare_names(*messages)
+    return f"{remedy}, and `{cap.total.tree} otherwise 0` in the message" if may_show_absent else remedy
+
+
+def _guard_of(cap: Cap) -> str:
+    """Return what an author puts before a cap, because `max of` is absent if all containers are unlimited."""
+    return f"{cap.total.tree} is absent or " if cap.is_negated else f"{cap.total.tree} is present and "
+
+
+def _insert_test(unlimited: str, cap: Cap, condition: str) -> str:
+    """Return a condition with a test in front of its cap and that cap's guard, as at the top of this module."""
+    guard, comparison = _guard_of(cap), str(cap.comparison)
     guarded = f"({guard}{comparison})" if guard in condition else comparison
     corrected = f"not ({unlimited}) and {guarded}" if cap.is_negated else f"({unlimited}) or {guarded}"
     unguarded = condition.replace(guard, "")
-    whole = corrected if unguarded == comparison else unguarded.replace(comparison, f"({corrected})")
-
-    messages = [case.effect.message for case in rule.written_cases if isinstance(case.effect, Deny)]
-    may_show_absent = guard in condition and str(total) in bare_names(*messages)
-    remedy = f"write the condition as `{whole}`"
-    return f"{remedy}, and `{total} otherwise 0` in the message" if may_show_absent else remedy
+    return corrected if unguarded == comparison else unguarded.replace(comparison, f"({corrected})")
 
 
 def _write_unlimited_test(cap: Cap, checker: Checker) -> str:
