@@ -4,7 +4,6 @@ Suppose that the StatefulSet ``web`` has the claim template ``data``, and two of
 cluster for the PVC of the last replica, ``data-web-2``. If the cluster lacks it, the template has to be checked.
 """
 
-from collections.abc import Iterable
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -23,37 +22,31 @@ class AbsentClaims(NamedTuple):
     """Why the PVCs may exist after all."""
 
 
-class FutureClaims:
-    """The StatefulSets of a namespace that have claim templates, and are scaled to zero or lack a Pod."""
+async def find_absent_claims(view: View, workload: Subject) -> AbsentClaims:
+    """Ask the cluster for the PVCs of the last replica, which the controller creates after all others."""
+    replicas = _count_future_replicas(workload)
+    as_new = changed(workload.value, ("spec", "replicas"), replicas) | {"status": {}}
+    pod, *claims = subjects_of(replace(workload, value=as_new))
+    ephemeral = {claim.name for claim in ephemeral_claims(pod)}
 
-    def __init__(self, workloads: Iterable[Subject], view: View) -> None:
-        self.workloads = list(filter(_may_lack_claims, workloads))
-        self._view = view
-
-    async def find_absent(self, workload: Subject) -> AbsentClaims:
-        """Ask the cluster for the PVCs of the last replica, which the controller creates after all others."""
-        replicas = _count_future_replicas(workload)
-        as_new = changed(workload.value, ("spec", "replicas"), replicas) | {"status": {}}
-        pod, *claims = subjects_of(replace(workload, value=as_new))
-        ephemeral = {claim.name for claim in ephemeral_claims(pod)}
-
-        absent = []
-        doubt = ""
-        for claim in claims:
-            if claim.name in ephemeral:
+    absent = []
+    doubt = ""
+    for claim in claims:
+        if claim.name in ephemeral:
+            continue
+        stem, _, first_ordinal = claim.name.rpartition("-")
+        name = f"{stem}-{int(first_ordinal) + replicas - 1}"
+        try:
+            if await view.stored(CLAIM, name, workload.namespace):
                 continue
-            stem, _, first_ordinal = claim.name.rpartition("-")
-            name = f"{stem}-{int(first_ordinal) + replicas - 1}"
-            try:
-                if await self._view.stored(CLAIM, name, workload.namespace):
-                    continue
-            except ClusterError:
-                doubt = f"PVC {name} may exist, but podlaw cannot read it"
-            absent.append(claim)
-        return AbsentClaims([pod, *absent] if absent else [], doubt)
+        except ClusterError:
+            doubt = f"PVC {name} may exist, but podlaw cannot read it"
+        absent.append(claim)
+    return AbsentClaims([pod, *absent] if absent else [], doubt)
 
 
-def _may_lack_claims(workload: Subject) -> bool:
+def may_lack_claims(workload: Subject) -> bool:
+    """Whether a workload has claim templates, and is scaled to zero or lacks a Pod."""
     if not at(workload.value, ("spec", "volumeClaimTemplates")):
         return False
     existing: int = at(workload.value, ("status", "replicas")) or 0

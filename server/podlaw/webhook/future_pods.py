@@ -13,7 +13,7 @@ from podlaw.manifests.objects.names import controller_references
 from podlaw.manifests.objects.pod_groups import has_end_condition
 from podlaw.manifests.objects.workloads import subjects_of
 from podlaw.manifests.units.subjects import Owner, Subject
-from podlaw.webhook.future_claims import FutureClaims
+from podlaw.webhook.future_claims import may_lack_claims
 from podlaw.webhook.messages import controller_of
 from podlaw.webhook.view import View
 
@@ -26,7 +26,8 @@ class FuturePods(NamedTuple):
     pods: list[Subject]
     gaps: list[str]
     """Why there may be more."""
-    claims: FutureClaims
+    stateful_sets: list[Subject]
+    """Those that may have PVCs yet to create."""
 
 
 async def read_future_pods(view: View, namespace: str) -> FuturePods:
@@ -36,8 +37,8 @@ async def read_future_pods(view: View, namespace: str) -> FuturePods:
     """
     workloads, unread = await view.controllers(namespace)
     pods = sorted(_pods_of(workloads), key=lambda pod: _owner(pod).wanted == 0)
-    claims = FutureClaims(filter(_will_need_pods, workloads), view)
-    return FuturePods(pods, gaps=[*unread, *_held_back_updates(workloads)], claims=claims)
+    stateful_sets = [workload for workload in workloads if _will_need_pods(workload) and may_lack_claims(workload)]
+    return FuturePods(pods, gaps=[*unread, *_held_back_updates(workloads)], stateful_sets=stateful_sets)
 
 
 def labels_of(value: Any) -> dict[str, str]:
