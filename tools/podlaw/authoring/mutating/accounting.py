@@ -93,11 +93,9 @@ def evidence(mutation: Mutation, cases: Iterable[Case]) -> Evidence:
         result.facets.append(facets)
 
         fired_rules = {(rule.ruleset, rule.rule) for rule, _ in observer.fired}
-        evaluated_rules = {(rule.ruleset, rule.rule) for rule in observer.evaluated}
-        for name in evaluated_rules & fired_rules:
-            with_effect[name].append(number)
-        for name in evaluated_rules - fired_rules:
-            without_effect[name].append(number)
+        for name in {(rule.ruleset, rule.rule) for rule in observer.evaluated}:
+            numbers_by_rule = with_effect if name in fired_rules else without_effect
+            numbers_by_rule[name].append(number)
 
     result.judged = {name: with_effect[name] + without_effect[name] for name in with_effect | without_effect}
     return result
