@@ -110,7 +110,7 @@ examples of:
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 3, duringUpdates: 3, atFullScale: 3, peak: 3, raiseTo: 3}
-  - about: only the nodes that it selects and tolerates count
+  - about: only the nodes that it selects count
     given: {object: {kind: DaemonSet, podlaw: {nodes: 2}}, template: {}, nodeCount: 3}
     concludes:
       quotaNeeds:

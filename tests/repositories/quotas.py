@@ -19,7 +19,7 @@ def charts(*workloads):
     return files
 
 
-def autoscaler(name, least):
-    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
-    spec = {"scaleTargetRef": target, "minReplicas": least, "maxReplicas": 9}
+def autoscaler(name, least, target="web"):
+    reference = {"apiVersion": "apps/v1", "kind": "Deployment", "name": target}
+    spec = {"scaleTargetRef": reference, "minReplicas": least, "maxReplicas": 9}
     return manifest("HorizontalPodAutoscaler", name, "autoscaling/v2", spec=spec)

@@ -23,7 +23,7 @@ from tests.repositories.deployed_shops import (
     web,
 )
 from tests.repositories.flux_judge.judging import GIT
-from tests.repositories.flux_judge.layouts import dump, flux_kustomization, git_repository, manifest
+from tests.repositories.flux_judge.layouts import URL, dump, flux_kustomization, git_repository, manifest
 from tests.repositories.flux_repositories import cluster
 from tests.rule_folders import house
 
@@ -549,15 +549,15 @@ def test_limits_still_reach_a_variant_that_has_their_name_too(repository):
     assert repository(files).status == 1
 
 
-@pytest.mark.usefixtures("rendered")
+@pytest.mark.renderers
 @pytest.mark.parametrize("files", [("blog", "shop"), ("all", "all")], ids=["two files", "one file"])
 def test_each_release_behind_a_gap_loses_its_admission(repository, files):
     def application(name, path, **source):
-        source |= {"repoURL": "https://git.example/acme/platform.git", "targetRevision": "HEAD", "path": path}
+        source |= {"repoURL": URL, "targetRevision": "HEAD", "path": path}
         spec = {"destination": {"server": "https://kubernetes.default.svc", "namespace": name}, "source": source}
         return dump(manifest("argoproj.io/v1alpha1", "Application", name, "argocd", spec)) + "---\n"
 
-    texts = chart() | {"root.yaml": application("root", "apps", directory={"exclude": "x.yaml"})}
+    texts = GIT | chart() | {"root.yaml": application("root", "apps", directory={"exclude": "x.yaml"})}
     for name, file in zip(("blog", "shop"), files, strict=True):
         texts[f"apps/{file}.yaml"] = texts.get(f"apps/{file}.yaml", "") + application(name, "charts/web")
     assert outcomes(repository(texts, "-o", "json")) == ["not checked"] * 2

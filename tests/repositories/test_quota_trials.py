@@ -172,14 +172,25 @@ def test_charts_without_a_namespace_add_up_for_each_values_file(repository, larg
 
 
 @pytest.mark.usefixtures("rendered")
-@pytest.mark.parametrize("small", ["local", "test"])
-@pytest.mark.parametrize(("pods", "status"), [("5", 1), ("6", 0)])
-def test_a_chart_needs_room_beside_the_largest_overlay(repository, small, pods, status):
-    files = charts(within("", deployment(replicas=3))) | {"quota.yaml": yaml.safe_dump(budget({"pods": pods}))}
-    for overlay, replicas in ((small, 1), ("prod", 3)):
-        files[f"api/{overlay}/kustomization.yaml"] = "resources: [api.yaml]"
-        files[f"api/{overlay}/api.yaml"] = yaml.safe_dump(deployment(name="api", replicas=replicas))
-    assert repository(files).status == status
+@pytest.mark.parametrize("small", ["api/local", "api/test", "apps/api/staging"])
+@pytest.mark.parametrize(
+    "large",
+    [
+        [deployment(container(limits={"memory": "100Mi"}), name="api", replicas=3)],
+        [deployment(container(limits={"memory": "300Mi"}), name="api")],
+        [deployment(container(limits={"memory": "100Mi"}), name="api"), autoscaler("scaler", 3, target="api")],
+    ],
+    ids=["replicas", "amounts", "an autoscaler"],
+)
+@pytest.mark.parametrize(("memory", "status"), [("500Mi", 1), ("600Mi", 0)])
+def test_a_chart_needs_room_beside_each_overlay(repository, small, large, memory, status):
+    web = within("", deployment(container(limits={"memory": "300Mi"})))
+    files = {f"apps/{name}": text for name, text in charts(web).items()}
+    two_pods = [deployment(container(limits={"memory": "100Mi"}), name="api", replicas=2)]
+    for overlay, objects in ((small, two_pods), ("api/prod", large)):
+        files[f"{overlay}/kustomization.yaml"] = "resources: [api.yaml]"
+        files[f"{overlay}/api.yaml"] = yaml.safe_dump_all(objects)
+    assert repository(files | {"quota.yaml": yaml.safe_dump(budget({"limits.memory": memory}))}).status == status
 
 
 def running_pod(owner):
@@ -214,12 +225,12 @@ def test_an_audit_counts_running_pods_in_a_quota_that_may_apply(  # noqa: PLR091
 
 @pytest.mark.parametrize("namespace", ["shop", ""], ids=["its own", "without a namespace"])
 @pytest.mark.parametrize(("pods", "status"), [("1", 1), ("2", 0)])
-def test_a_daemon_set_needs_quota_only_for_the_nodes_that_it_runs_on(verdict, namespace, pods, status):
+def test_a_daemon_set_needs_quota_only_for_the_nodes_that_it_selects(verdict, namespace, pods, status):
     agent, nodes = daemon_set(), [node(f"node-{number}") for number in range(4)]
     agent["spec"]["template"]["spec"]["nodeSelector"] = {"pool": "gpu"}
-    for selected in nodes[:3]:
+    for selected in nodes[:2]:
         selected["metadata"]["labels"] = {"pool": "gpu"}
-    nodes[0]["spec"] = {"taints": [{"key": "reserved", "effect": "NoSchedule"}]}
+    nodes[0]["spec"] = {"taints": [{"key": "node.kubernetes.io/unreachable", "effect": "NoSchedule"}]}  # it will return
     assert verdict({}, [within(namespace, agent), *nodes, budget({"pods": pods})])[0] == status
 
 

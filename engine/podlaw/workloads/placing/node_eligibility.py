@@ -25,9 +25,9 @@ def may_use(pod: Any, node: Any) -> bool:
     return _ask("isEligibleNode", pod, node)
 
 
-def runs_on(template: Any, node: Any, *, if_unknown: bool = False) -> bool:
-    """Whether the template of a DaemonSet selects a Node, and tolerates its taints."""
-    return _ask("isDaemonNode", template, node, if_unknown=if_unknown)
+def runs_on(template: Any, node: Any) -> bool:
+    """Whether the template of a DaemonSet is known to select a Node, and to tolerate its taints."""
+    return _ask("isDaemonNode", template, node)
 
 
 def is_kept_off_by_taint(template: Any, node: Any) -> bool:
