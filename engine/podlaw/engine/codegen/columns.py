@@ -65,9 +65,7 @@ def _name_variables(branches: list[Branch]) -> dict[str, str]:
 def _find_shared_lets(branches: list[Branch], other_columns: list[Term], lets: list[CheckedLet]) -> list[CheckedLet]:
     """Return the named values that are needed outside the branches, or in several of them."""
     always_needed = {let.slot for let in used_lets(other_columns, lets)}
-    uses = Counter[str]()
-    for branch in branches:
-        uses.update(let.slot for let in used_lets(branch.columns, lets))
+    uses = Counter(let.slot for branch in branches for let in used_lets(branch.columns, lets))
     return [let for let in lets if let.slot in always_needed or uses[let.slot] > 1]
 
 
