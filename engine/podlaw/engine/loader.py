@@ -92,9 +92,7 @@ def tree_of(files: RuleFiles, parse: Parse = parse_file, *, dropping: Dropping =
         subtree = _build_subpolicy(tree, merged, files, partial(new_tree, subfolder=name))
         is_untouched = files.extends_shipped and _is_untouched(subtree, merged, root_rule_sets)
         subtrees[name] = replace(subtree, is_untouched=is_untouched)
-    switched_off = main.switched_off
-    for subtree in subtrees.values():
-        switched_off += subtree.switched_off
+    switched_off = tuple(rule for merged in (main, *subpolicies.values()) for rule in merged.switched_off)
 
     tree = replace(tree, parts=subtrees, switched_off=switched_off, problems=tree.problems + chain.test_problems)
     tree = _declare_paths(_fill_added_fields(tree, main))

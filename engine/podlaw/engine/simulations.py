@@ -170,10 +170,8 @@ def replaced_names(tree: PolicyTree) -> set[str]:
 def lost_scopes(tree: PolicyTree) -> Iterator[LostScope]:
     """Yield where neither a replaced rule nor its replacement applies."""
     for replaced in tree.switched_off:
-        if not replaced.originals:
-            continue
         for subpolicy in (tree, *tree.parts.values()):
-            if lost := _find_lost_scope(subpolicy, replaced.name, replaced.originals):
+            if replaced.originals and (lost := _find_lost_scope(subpolicy, replaced.name, replaced.originals)):
                 yield lost
 
 
