@@ -64,8 +64,7 @@ def _text_lines(
         kubelet_configs = {unit.name: _find_kubelet_config(unit) for unit in documents.units}
         with client_for(options) as client:
             for answer in answered:
-                kubelet_config = kubelet_configs.get(answer.unit, "")
-                yield from _overview(answer, documents, client, style, kubelet_config)
+                yield from _overview(answer, documents, client, style, kubelet_configs.get(answer.unit, ""))
 
     yield from notice_lines("warning", input_warnings(documents), style, detail=1)
     yield from notice_lines("error", unchecked_notices((), documents, detail=1), style, detail=1)
@@ -210,11 +209,8 @@ def _cause_lines(finding: pb.Finding) -> Lines:
         yield 1, f"{speaker(finding)}: {message}"
 
     details = finding.explanation
-    bounds = []
-    if details.at_least:
-        bounds.append(f"at least {details.at_least}")
-    if details.at_most:
-        bounds.append(f"at most {details.at_most}")
+    amounts = {"at least": details.at_least, "at most": details.at_most}
+    bounds = [f"{words} {amount}" for words, amount in amounts.items() if amount]
     if details.at and bounds:
         yield 1, f"passes with {details.at} {' and '.join(bounds)}"
 
@@ -251,8 +247,7 @@ def _trace_lines(trace: Iterable[pb.Firing]) -> Lines:
     for firing in trace:
         result = " = ".join(filter(None, (firing.target, firing.value)))
         line = f"{firing.stage}: {firing.effect} {result}".rstrip()
-        bindings = [f"{name} {text}" for name, text in sorted(firing.bindings.items()) if text]
-        if bindings:
+        if bindings := [f"{name} {text}" for name, text in sorted(firing.bindings.items()) if text]:
             line += f" for {', '.join(bindings)}"
         yield 0, line
         yield 1, _format_rule(firing.rule)

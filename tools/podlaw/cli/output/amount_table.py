@@ -148,11 +148,8 @@ class _Tables:
     def in_order(self) -> Iterator[tuple[str, list[_Amount]]]:
         """Yield the title and the amounts of each table. Totals come last, and a request precedes its limit."""
         for holder in sorted(self._amounts, key=lambda holder: not holder):
-            amounts = self._amounts[holder].values()
-            yield (
-                self._titles[holder],
-                sorted(amounts, key=lambda amount: (amount.resource, amount.requirement == "limit")),
-            )
+            amounts = sorted(self._amounts[holder].values(), key=lambda one: (one.resource, one.requirement == "limit"))
+            yield self._titles[holder], amounts
 
     def _amount_at(self, path: str, subject: str) -> _Amount:
         """Find or add the amount at a path. Any other field gets a placeholder that is in no table."""
@@ -185,11 +182,9 @@ def _container_title(holder: str, subject: str) -> str:
 def _format_rows(title: str, amounts: list[_Amount]) -> list[str]:
     """Return the header and a row for each amount, aligned, up to the column "checked"."""
     if title == _TOTALS:
-        rows = [["", "total"]]
-        rows += ([printable(amount.name), amount.shown] for amount in amounts)
+        rows = [["", "total"], *([printable(amount.name), amount.shown] for amount in amounts)]
     else:
-        rows = [["", *_COLUMNS]]
-        rows += (amount.cells for amount in amounts)
+        rows = [["", *_COLUMNS], *(amount.cells for amount in amounts)]
     return [f"    {row}  " for row in align_columns(rows)]
 
 
@@ -198,10 +193,8 @@ def _choose_sign(amount: _Amount, answer: Answer, style: Style, *, has_other_cau
         return style.sign("refused")
     if answer.why_not_checked:
         return style.sign("error")
-    if amount.is_in_rejected_total:
-        return ""
-    if has_other_cause and not amount.passed:
-        return ""  # a rejection that names no amount may still be about this one
+    if amount.is_in_rejected_total or (has_other_cause and not amount.passed):
+        return ""  # a rejection of the total, or one that names no amount, may still be about this one
     return style.sign("admitted")
 
 
@@ -241,14 +234,10 @@ def _describe_bounds(amount: _Amount, results: Sequence[pb.Finding | pb.Check]) 
     if not amount.failed:
         minimum, maximum = short_amounts(amount.resource, minimum, maximum)
 
-    phrases = []
     if minimum and maximum and not amount.failed:
-        phrases.append(f"{minimum} to {maximum}")
+        phrases = [f"{minimum} to {maximum}"]
     else:
-        if minimum:
-            phrases.append(f"at least {minimum}")
-        if maximum:
-            phrases.append(f"at most {maximum}")
+        phrases = [f"{words} {bound}" for words, bound in (("at least", minimum), ("at most", maximum)) if bound]
     if max_ratio and amount.requirement == "limit" and amount.value:
         phrases.append(f"at most {float(size_of(max_ratio)):g} times the request")
     return ", ".join(phrases)
