@@ -181,9 +181,7 @@ class _Search:
 
         def still_differs(inputs: Any) -> bool:
             diff = self._compare(replace(example.request, inputs=inputs))
-            if diff is None:
-                return False
-            if original.reordered and not diff.reordered:
+            if diff is None or (original.reordered and not diff.reordered):
                 return False
             return _shows_nothing_new(diff.old, original.old) and _shows_nothing_new(diff.new, original.new)
 
@@ -268,6 +266,5 @@ def _shows_nothing_new(result: PolicyResult, original: PolicyResult) -> bool:
 
 def _interleave(vary: Callable[[Request], Iterator[Request]], seeds: Iterable[Request]) -> Iterator[Request]:
     """Yield one variation of each seed, then the next of each."""
-    variations = [vary(seed) for seed in seeds]
-    for batch in zip_longest(*variations):
+    for batch in zip_longest(*map(vary, seeds)):
         yield from (request for request in batch if request is not None)

@@ -233,9 +233,7 @@ def _is_as_shipped(tree: PolicyTree, name: str, declaration: Declaration | None)
     """Whether the author has left a declaration alone. ``declaration`` is None if the policy lacks it."""
     # An entry with originals is a replaced rule, which is judged below by where it is written.
     switched_off = {rule.name for rule in tree.switched_off if not rule.originals}
-    if name in switched_off:
-        return False
-    return declaration is None or not _is_written_by_author(tree, declaration.place)
+    return name not in switched_off and (declaration is None or not _is_written_by_author(tree, declaration.place))
 
 
 def _is_written_by_author(tree: PolicyTree, place: Place) -> bool:

@@ -318,9 +318,8 @@ class Flow(TermWalker[FlowValue]):
         if term.data in ("+", "-"):
             self.uses.same_unit.append((left, right))
             return _merge([left, right])
-        if term.data == "/" and not any(divisor.amount.exact < _SMALLEST_PREFIX for divisor in right.amounts):
-            return FlowValue()
-        if term.type == QUANTITY:  # a multiple or a fraction keeps its unit
+        may_convert = term.data == "/" and all(divisor.amount.exact >= _SMALLEST_PREFIX for divisor in right.amounts)
+        if term.type == QUANTITY and not may_convert:  # a multiple or a fraction keeps its unit
             return FlowValue(unit=left.unit, resource=left.resource)
         return FlowValue()
 

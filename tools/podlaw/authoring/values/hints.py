@@ -173,9 +173,7 @@ def _check_choices(uses: Uses) -> Iterator[Problem]:
         candidates = sorted(possible - {written.text for written in compared})
 
         for written in compared:
-            if written.text in possible:
-                continue
-            if correction := _suggest_spelling(written.text, candidates):
+            if written.text not in possible and (correction := _suggest_spelling(written.text, candidates)):
                 yield _make_hint(written, f"`{written.text}` is compared with a value that is never that", correction)
 
 
