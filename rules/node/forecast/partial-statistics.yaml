@@ -115,7 +115,7 @@ rules:
       at: 0s
       settings: {evictionHard: {nodefs.inodesFree: "2"}}
       measured: {fs: {inodesFree: 1, inodes: 20}}
-      first: {spec: {volumes: [{name: cache, emptyDir: {}}, {name: scratch, emptyDir: {}}]}}
+      first: {spec: {containers: [{name: app}], volumes: [{name: cache, emptyDir: {}}, {name: scratch, emptyDir: {}}]}}
       second: {}
       statistics:
         containers: [{name: app, rootfs: {inodesUsed: 1}}]
