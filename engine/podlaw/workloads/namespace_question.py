@@ -85,7 +85,7 @@ class NamespaceQuestion(NamedTuple):
         if member.subject.source:
             manifest = member.subject.source.delivery.note_deployer(manifest)
         for daemon in filter(is_daemon, (answer.subject for answer in member.answers if answer.quotas)):
-            # Taints come and go, so they do not count. If it selects no Node, these are only a sample of the cluster.
+            # A tainted Node counts, because the taint may go. If no Node matches, the input has only some of them.
             if selection_of(daemon.value) and (count := sum(selects(daemon.value, node) for node in self.nodes)):
                 manifest = changed(manifest, (OWN_NOTES, "nodes"), count)
         sent = namespace_object(member.subject.kind, manifest, templates)

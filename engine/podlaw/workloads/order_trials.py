@@ -5,10 +5,10 @@ replicas fit in the order of the files, but not if ``b`` comes first. So their D
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from copy import deepcopy
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
 
 from podlaw.analysis.orders import RANDOM_ORDER
 from podlaw.manifests.units.contents import Documents
@@ -22,11 +22,15 @@ from podlaw.workloads.trials import Trials
 
 def with_order_trials(
     answers: Sequence[Answer], documents: Documents, ask: Ask, evaluate: Callable[[Documents], Iterable[Answer]]
-) -> Iterator[Answer]:
-    """Yield the answers. One that fails only in another order fails as "not checked"."""
+) -> Sequence[Answer]:
+    """Return the answers. One that fails only in another order fails as "not checked"."""
+    competitors = list_competitors(answers, documents, ask)
+    if not competitors:
+        return answers
+
     reasons: dict[tuple[str, str], str] = {}
     known = {_key_of(answer) for answer in answers if answer.fails}
-    for name, namespaces in list_competitors(answers, documents, ask).items():
+    for name, namespaces in competitors.items():
         selected = select_namespaces(documents, namespaces)
         reordered = selected.with_units(partial(put_first, name, namespaces))
         failures = {_key_of(trial): trial for trial in evaluate(reordered) if trial.fails}
@@ -38,11 +42,11 @@ def with_order_trials(
             reasons = {key: _explain(failures[key], name) for key in new} | reasons
             documents.remarks += [remark for remark in reordered.remarks if remark not in documents.remarks]
 
-    for answer in answers:
-        if reason := reasons.get(_key_of(answer)):
-            yield replace(answer, why_not_checked=reason, doubt=RANDOM_ORDER.finding, fails_for_doubt=True)
-        else:
-            yield answer
+    return [_leave_unchecked(one, reason) if (reason := reasons.get(_key_of(one))) else one for one in answers]
+
+
+def _leave_unchecked(answer: Answer, reason: str) -> Answer:
+    return replace(answer, why_not_checked=reason, doubt=RANDOM_ORDER.finding, fails_for_doubt=True)
 
 
 def _key_of(answer: Answer) -> tuple[str, str]:
@@ -57,10 +61,11 @@ def list_competitors(answers: Iterable[Answer], documents: Documents, ask: Ask) 
     """Return the name of each LimitRange that may set other defaults if it comes first, with its namespaces."""
     units = {unit.name: unit for unit in documents.units}
     samples = {(answer.unit, answer.subject.namespace): answer for answer in answers if len(answer.limit_ranges) > 1}
+    trials_of = cache(lambda unit, kubernetes: Trials(units[unit], kubernetes, ask, defaults={}))
     competitors = defaultdict(set)
     for (unit, namespace), answer in samples.items():
         kubernetes = answer.version.minor if answer.version else ""
-        if Trials(units[unit], kubernetes, ask, {}).order_matters(namespace, answer.limit_ranges):
+        if trials_of(unit, kubernetes).order_matters(namespace, answer.limit_ranges):
             for limit_range in answer.limit_ranges[1:]:
                 competitors[_name_of(limit_range)].add(namespace)
     return competitors

@@ -103,7 +103,7 @@ def answers(  # noqa: PLR0913 - the options are named
 
     note_unknown_creators(documents, has_other_limits)
     marked = mark_failures(reported, documents, client.has_rejecting_house_rules)
-    return list(without_past_failures(list(with_order_trials(marked, tools.applied, ask, judge_again))))
+    return list(without_past_failures(with_order_trials(marked, tools.applied, ask, judge_again)))
 
 
 def _with_running_pods(documents: Documents, wanted: pb.EvaluateRequest, ask: Ask) -> Documents:

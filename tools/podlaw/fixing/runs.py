@@ -87,13 +87,22 @@ class Run:
     def created_by(self, key: ObjectKey) -> list[AnswerKey]:
         """Return the keys of the answers about the Pods and claims of an object."""
         owner = self.objects[key]
-        same_source = self._by_source[key.unit, id(owner.source)]
-        return [other for other in same_source if self.answers[other].subject.path[: len(owner.path)] == owner.path]
+        in_file = self._by_file[key.unit, _label_of(owner)]
+        return [candidate for candidate in in_file if _is_within(self.answers[candidate].subject, owner)]
 
     @cached_property
-    def _by_source(self) -> dict[tuple[str, int], list[AnswerKey]]:
-        """The keys of the answers, by unit and ``id`` of the source: a template can render several with one label."""
-        return grouped(self.answers, key=lambda key: (key.unit, id(self.answers[key].subject.source)))
+    def _by_file(self) -> dict[tuple[str, str | None], list[AnswerKey]]:
+        """The keys of the answers, by their unit and the label of their source."""
+        return grouped(self.answers, key=lambda key: (key.unit, _label_of(self.answers[key].subject)))
+
+
+def _label_of(subject: Subject) -> str | None:
+    return subject.source.label if subject.source else None
+
+
+def _is_within(subject: Subject, owner: Subject) -> bool:
+    """Whether a subject is a part of an object. A template can render several sources with one label."""
+    return subject.source is owner.source and subject.path[: len(owner.path)] == owner.path
 
 
 def _index_answers(answers: Iterable[Answer]) -> dict[AnswerKey, Answer]:

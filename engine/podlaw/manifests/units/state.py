@@ -99,7 +99,7 @@ class ClusterState:
     other_units: Sequence[ClusterState] = field(default=(), repr=False, compare=False)
     """The states of the whole input, whose StorageClasses may be in the same cluster."""
     shared_nodes: Sequence[Any] = field(default=(), repr=False, compare=False)
-    """The Nodes that the user has named for all units."""
+    """The Nodes that count if none is among ``objects``, such as those that the user has named for all units."""
     listed_classes: set[str] = field(default_factory=set)
     """The kinds of classes that a cluster has listed in full."""
 
