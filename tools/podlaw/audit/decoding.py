@@ -89,10 +89,8 @@ def _decode_json(data: bytes, part: Part, duplicates: list[DuplicateKey] | None)
             for document in decode_all(text[:end].encode(), _DECODER_LIMITS):
                 duplicates += document.duplicates
 
-    if part.is_list:
-        token = _CONTINUE.search(text, end)  # the end of the list follows its last item
-        if token:
-            yield {"kind": "List", "items": [], "metadata": {"continue": token[1]}}
+    if part.is_list and (token := _CONTINUE.search(text, end)):  # the end of the list follows its last item
+        yield {"kind": "List", "items": [], "metadata": {"continue": token[1]}}
 
 
 def _is_written_by_program(text: str) -> bool:

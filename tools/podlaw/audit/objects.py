@@ -97,10 +97,9 @@ def _replacement_for(pod: dict[str, Any], place: str, cluster: str) -> Found | R
 def _from_log_entry(entry: dict[str, Any], cluster: str) -> Found | Row:
     """Return the object in an entry of a decision log, with the other inputs that were logged for it."""
     inputs = entry["input"]
-    if not isinstance(inputs, dict) or inputs.get("operation", "CREATE") != "CREATE":
-        return TextRow(RowKind.SKIPPED, NO_NEW_OBJECT)
-    kind = next((kind for kind, name in OBJECT_INPUTS.items() if name in inputs), "")
-    if not kind:
+    is_creation = isinstance(inputs, dict) and inputs.get("operation", "CREATE") == "CREATE"
+    kind = next((kind for kind, name in OBJECT_INPUTS.items() if is_creation and name in inputs), None)
+    if kind is None:
         return TextRow(RowKind.SKIPPED, NO_NEW_OBJECT)
 
     subject_input = OBJECT_INPUTS[kind]

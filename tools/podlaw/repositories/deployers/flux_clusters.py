@@ -166,7 +166,9 @@ def _name_clusters(roots: Iterable[Path], links: _LinksBySource) -> dict[Path, s
     root_links = [link for root in roots for link in links[root] if link.target.is_flux]
     folders = _find_cluster_folders(root_links)
     short_names = _name_after_folders(folders)
-    ambiguous = _find_shared_names(root_links, short_names, folders) | _list_destinations(links)
+    # A folder need not be for the cluster of the same name that a deployer names.
+    destinations = {link.target.cluster for of_source in links.values() for link in of_source}
+    ambiguous = _find_shared_names(root_links, short_names, folders) | destinations
 
     names = {}
     for root, name in short_names.items():
@@ -189,11 +191,6 @@ def _find_shared_names(root_links: Iterable[Link], names: Mapping[Path, str], fo
         if link.source in names:
             defining_folders[names[link.source], link.key].add(folders[link.source])
     return {name for (name, _), defining in defining_folders.items() if len(defining) > 1}
-
-
-def _list_destinations(links: _LinksBySource) -> set[str]:
-    """Return the clusters that deployers name. A folder of the same name need not be for that cluster."""
-    return {link.target.cluster for of_source in links.values() for link in of_source}
 
 
 # Finding the folders of clusters

@@ -250,10 +250,7 @@ class _Application:
         siblings = [other for other in self._sources.values() if self._origin_of(other) == self._origin_of(source)]
         prefixes = tuple(f"${text_at(sibling, 'ref')}/" for sibling in siblings)
         for name in map(self._text_at, items_at(source, "helm", "valueFiles")):
-            if name.startswith(prefixes):
-                yield "/" + name.partition("/")[2]
-            else:
-                yield name
+            yield "/" + name.partition("/")[2] if name.startswith(prefixes) else name
 
     def _origin_of(self, source: Any) -> tuple[str, str]:
         return self._text_at(source, "repoURL"), self._text_at(source, "targetRevision")

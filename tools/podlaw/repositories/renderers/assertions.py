@@ -29,13 +29,8 @@ def is_test_data(file: Path, folder: Path) -> bool:
 def assertions_among(sources: Sequence[Source]) -> set[str]:
     """Return the labels of the assertions among the files that were found in folders."""
     asserted = _asserted_by_tests(sources) | _asserted_by_name(sources)
-    labels = set()
-    for source in sources:
-        if not source.is_discovered:
-            continue
-        if _has_only_status(source) or (asserted and real(source.label) in asserted):
-            labels.add(source.label)
-    return labels
+    found = (source for source in sources if source.is_discovered)
+    return {item.label for item in found if _has_only_status(item) or (asserted and real(item.label) in asserted)}
 
 
 def _asserted_by_tests(sources: Sequence[Source]) -> set[Path]:

@@ -162,11 +162,9 @@ def find_places(
 
 def _sibling_amounts(resources: Any, resource: str | int) -> Sequence[FieldPath]:
     """Return the keys of a container's amounts, such as ``("limits", "cpu")``; those of one resource come first."""
-    if not isinstance(resources, dict):
-        return []
-    if not resources:
+    if resources == {}:
         return [()]  # `resources: {}` itself shows the place
-    siblings = [(requirement, name) for requirement in resources for name in fields_at(resources, requirement)]
+    siblings = [(key, name) for key in fields_at(resources) for name in fields_at(resources, key)]
     return sorted(siblings, key=lambda keys: keys[1] != resource)
 
 

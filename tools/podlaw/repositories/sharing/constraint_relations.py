@@ -199,6 +199,4 @@ class _Clues:
 def _offers_quota(owner: Tenant, other: Tenant) -> bool:
     """Whether an owner defines a quota that another unit is likely to rely on."""
     # A chart stands alone if it is in `default` only because nothing says where it is installed.
-    if owner.stands_alone or other.has_own_quota:
-        return False
-    return owner.has_own_quota
+    return owner.has_own_quota and not owner.stands_alone and not other.has_own_quota
