@@ -199,13 +199,9 @@ class _CorpusReader:
             raise CasesError(["there is no case in what was given", *cause])
 
         is_shipped = self._real_paths == {file.resolve() for file in shipped_files().values()}
-        return Corpus(self._places.keys(), _corpus_digest(self._checksums), is_shipped, missing_calls)
-
-
-def _corpus_digest(checksums: Iterable[tuple[str, str]]) -> str:
-    """Return the digest of a :class:`Corpus`, from the name and checksum of each file."""
-    listing = "".join(f"{checksum}  {name}\n" for name, checksum in sorted(checksums))
-    return f"sha256:{hashlib.sha256(os.fsencode(listing)).hexdigest()}"
+        listing = "".join(f"{checksum}  {name}\n" for name, checksum in sorted(self._checksums))
+        digest = hashlib.sha256(os.fsencode(listing)).hexdigest()
+        return Corpus(self._places.keys(), f"sha256:{digest}", is_shipped, missing_calls)
 
 
 def _find_files(paths: Iterable[Path], errors: list[str]) -> Iterator[tuple[str, Path]]:

@@ -137,7 +137,9 @@ class AuditCases:
 
     def _make_case(self, event: Event, minor: str, objects: ObjectHistory) -> dict[str, Any]:
         """Return the case for a request; raise :class:`NotComparableError` with the reason if there is none."""
-        expect = _expectation(event)
+        if _has_webhook_change(event):
+            raise NotComparableError("a mutating webhook changed the object")
+        expect = _read_admitted(event) if event.has_succeeded else _read_rejected(event)
         if event.verb != "patch" and self._is_changed(event):
             raise NotComparableError("something else changed the resources, such as a MutatingAdmissionPolicy")
         if not event.has_succeeded and self.policies.may_apply(event):
@@ -240,15 +242,6 @@ def _has_webhook_change(event: Event) -> bool:
         name.startswith("mutation.webhook.admission.k8s.io/") and re.search(r'"mutated": ?true', value)
         for name, value in event.annotations.items()
     )
-
-
-def _expectation(event: Event) -> dict[str, Any]:
-    """Return the server's answer as facets; raise :class:`NotComparableError` if podlaw could not reproduce it."""
-    if _has_webhook_change(event):
-        raise NotComparableError("a mutating webhook changed the object")
-    if event.has_succeeded:
-        return _read_admitted(event)
-    return _read_rejected(event)
 
 
 def _read_admitted(event: Event) -> dict[str, Any]:

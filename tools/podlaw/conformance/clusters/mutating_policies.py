@@ -179,9 +179,8 @@ def _are_containers_changed(requested_spec: Any, stored_spec: Any, limit_ranges:
         stored = items_at(stored_spec, field)
         if len(requested) != len(stored):
             return True
-        for before, after in zip(requested, stored, strict=True):
-            if _is_container_changed(before, after, range_items):
-                return True
+        if any(_is_container_changed(*pair, range_items) for pair in zip(requested, stored, strict=True)):
+            return True
     return False
 
 

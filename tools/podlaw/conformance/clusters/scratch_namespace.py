@@ -45,13 +45,13 @@ class ScratchNamespace:
 
         self.close()
         self.name = f"podlaw-replay-{secrets.token_hex(8)}"  # known before it exists, in case of an interruption
-        self._create(NAMESPACES, {"metadata": {"name": self.name, "labels": {LABEL: "true"}}})
+        self._write("POST", NAMESPACES.path(), {"metadata": {"name": self.name, "labels": {LABEL: "true"}}})
         # Pods need this account. If the call fails, a controller creates it.
         self._cluster.send("POST", _ACCOUNTS.path(self.name), {}, {"metadata": {"name": "default"}})
 
         for key, resource in _CONSTRAINTS.items():
             for constraint in constraints[key]:
-                self._create(resource, constraint)
+                self._write("POST", resource.path(self.name), constraint)
         self._constraints = constraints
         if any(constraints.values()):
             time.sleep(_CACHE_SECONDS)
@@ -86,9 +86,6 @@ class ScratchNamespace:
         name, self.name = self.name, ""
         if reason:
             raise ClusterError(f"delete the namespace {name} yourself, if it exists: {reason}")
-
-    def _create(self, resource: Resource, manifest: Mapping[str, Any]) -> None:
-        self._write("POST", resource.path(self.name), manifest)
 
     def _write(self, method: str, path: str, manifest: Mapping[str, Any]) -> None:
         """Store the namespace or one of its constraints, whose version is kept for :meth:`is_unchanged`."""

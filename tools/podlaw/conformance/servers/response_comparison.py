@@ -78,7 +78,11 @@ def compare_with_first(
 ) -> Iterator[Objection]:
     """Judge the response to a repeated call by the first one. ``how_called`` says how the call was repeated."""
     for field, facet in fields.items():
-        for found in _compare_field_with_first(field, first, repeated):
+        if field.expected_from is ExpectedFrom.REQUEST:
+            differing = _compare_object_with_first(field, first, repeated.response.verdict)
+        else:
+            differing = field.differences(first.response, repeated.response, by_value=False)
+        for found in differing:
             yield Objection(f"{how_called}, {ExpectedFrom.SERVER.describe(found)}", facet)
         if field.facet == OBJECT:
             # If the first object has the wrong form already, the repetition is not the cause.
@@ -86,12 +90,6 @@ def compare_with_first(
                 yield Objection(problem, facet)
             elif problem := _describe_wrong_form(repeated):
                 yield Objection(f"{how_called}, {problem}", facet)
-
-
-def _compare_field_with_first(field: Field, first: Exchange, repeated: Exchange) -> Iterator[Difference]:
-    if field.expected_from is ExpectedFrom.REQUEST:
-        return _compare_object_with_first(field, first, repeated.response.verdict)
-    return field.differences(first.response, repeated.response, by_value=False)
 
 
 def _compare_object_with_first(field: Field, first: Exchange, repeated: pb.Verdict) -> Iterator[Difference]:
@@ -113,16 +111,10 @@ def _compare_object_with_first(field: Field, first: Exchange, repeated: pb.Verdi
     # A server that has returned no object has shown no change, so the caller would store what it has sent.
     expected = decode_object(verdict, name) if verdict.HasField(name) else sent
     returned = getattr(repeated, name)
-    if field.facet == OBJECT and is_typed(returned):
-        expected = _keep_typed_fields(expected, returned, name)
+    if field.facet == OBJECT and is_typed(returned):  # such a message has only some of Kubernetes' fields
+        expected = read(encode_like(returned, expected), *OBJECTS[name], [])
     for found in object_differences(expected, answered):
         yield _place_in_response(found, field, name)
-
-
-def _keep_typed_fields(value: Any, typed: pb.KubernetesObject, name: str) -> Any:
-    """Return what is left of an object in a message like ``typed``, which has only some of Kubernetes' fields."""
-    _input, kind = OBJECTS[name]
-    return read(encode_like(typed, value), path="", kind=kind, errors=[])
 
 
 def _describe_wrong_form(exchange: Exchange) -> str | None:
