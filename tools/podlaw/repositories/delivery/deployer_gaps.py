@@ -1,11 +1,11 @@
-"""Notes a *gap* for each deployer that changes files of the checkout in a way that podlaw does not follow.
+"""Reports *gaps*: changes that Argo CD or Flux makes to manifests, and that podlaw cannot reproduce.
 
-A gap is a part of the input that was not read as it is deployed. Suppose that a HelmRelease with the
-``targetNamespace`` shop takes values from a ConfigMap. It is the *deployer*, its chart is its *target*, and podlaw's
-rendering is a *content*. That rendering lacks those values, so each of its objects is ``Unread``. Two things follow:
+Suppose that a HelmRelease, the *deployer*, installs ``charts/web``, its *target*, with values from a ConfigMap.
+podlaw's rendering of that folder, a *content*, lacks these values, so the real Pods may have other requests. podlaw
 
-1. Its workloads no longer count as admitted, although a rejection still shows.
-2. The HelmRelease gets a notice with these objects, which fails the run if shop has a LimitRange.
+1. finds the objects that may differ, which are *unread*, because it has not seen them as they are deployed;
+2. withdraws their admission: the workloads no longer count as admitted, although a rejection still shows;
+3. gives the HelmRelease a notice with these objects, which fails the run if their namespace has a LimitRange.
 """
 
 from collections import Counter
@@ -23,12 +23,7 @@ from podlaw.repositories.delivery.contents import unapplied_settings
 from podlaw.repositories.delivery.deployed import Deployed, Deployer
 from podlaw.repositories.delivery.gap_reach import GapReach, list_relevant, move_namespace
 from podlaw.repositories.delivery.patched_children import may_move, may_patch
-from podlaw.repositories.deployers.applied_settings import (
-    RENAMING_SETTINGS,
-    has_other_values,
-    may_change_amounts,
-    release_settings,
-)
+from podlaw.repositories.deployers import applied_settings
 from podlaw.repositories.deployers.gitops import Content, DeployedFolder, is_deployer, is_helm_release
 from podlaw.repositories.dividing.gaps import note_gap, withdraw_admission
 from podlaw.repositories.dividing.unread_objects import Role, Unread, role_of, scan_chart, scan_kustomizations
@@ -39,132 +34,152 @@ _PATCHES: Final = frozenset({"patches", "kustomize.patches"})
 
 
 class _Scope(Enum):
-    """Which objects of a target may be deployed otherwise than they were read."""
+    """Which objects of a target may differ from what podlaw has read."""
 
     NOTHING = auto()
-    PATCHED = auto()
-    """Only those that the patches of the deployer select."""
+    PATCHED = auto()  # those that the patches of the deployer select
     ALL = auto()
-    OTHER_RELEASE = auto()
-    """All, because a chart gets other values. If a second deployer installs it as rendered, its admissions stay."""
+    OTHER_VALUES = auto()  # all, because the target is a chart that gets other values
 
 
-class _Reading(NamedTuple):
-    """A target, what podlaw has read of it, and the settings of its deployer that were not applied to that."""
+class _Difference(NamedTuple):
+    """How the deployed objects of a target may differ from its contents."""
 
     target: DeployedFolder
     contents: list[Content]
-    unapplied: list[str]
+    unapplied: list[str]  # the settings of the deployer that podlaw has not applied, such as `valuesFrom`
+    scope: _Scope
+    reason: str  # for messages
 
-    @property
-    def reason(self) -> str:
-        return f"podlaw does not apply {', '.join(self.unapplied) or 'its values'}"
+    def list_affected(self, content: Content) -> list[Subject]:
+        """Return the objects of a content that may differ."""
+        if self.scope is _Scope.PATCHED:
+            return [subject for subject in list_relevant(content) if may_patch(self.target.overlay, subject)]
+        return list_relevant(content)
+
+
+class _ObjectKey(NamedTuple):
+    cluster: str
+    namespace: str
+    kind: str
+    name: str
 
 
 class DeployerGaps:
-    """Finds the unread objects of each gap, and withdraws their admission."""
+    """Takes the three steps for each deployer of a repository."""
 
     def __init__(self, deployed: Deployed) -> None:
         self._reach = GapReach(deployed)
         self._reader = deployed.reader
 
     def note_all(self) -> set[Path]:
-        """Note the gaps of all deployers, and withdraw admissions. Return the files of the unread objects."""
+        """Note the gaps of all deployers, and return the files of the unread objects."""
         files: set[Path] = set()
         for deployer in self._reach.deployers:
-            unread: list[Unread] = []
-            for target in deployer.targets:
-                affected = self._withdraw_affected(self._read(target), deployer.subject.title)
-                # No run fails for the upstream of a fork, nor for standard input, which may have the deployed objects.
-                if target.may_be_own_source and deployer.subject.file != STANDARD_INPUT:
-                    unread += affected
-            if is_helm_release(deployer.subject) and not text_at(deployer.subject.value, "spec", "targetNamespace"):
-                # It installs into its own namespace, which whoever deploys the HelmRelease can change.
-                unread = [item._replace(namespace=EVERYWHERE) for item in unread]
-            if unread:
-                self._note_gap(deployer, unread)
+            if unread := self._check_deployer(deployer):
+                self._add_notice(deployer, unread)
                 files.update(item.file for item in unread)
         return files
 
-    def _read(self, target: DeployedFolder) -> _Reading:
+    def _check_deployer(self, deployer: Deployer) -> list[Unread]:
+        """Take steps 1 and 2 for each target of a deployer, and return the unread objects for its notice."""
+        unread: list[Unread] = []
+        for difference in map(self._compare, deployer.targets):
+            if difference.scope is _Scope.NOTHING:
+                continue
+            reached = self._reach.follow_deployers(self._find_unread(difference))  # unread objects may deploy others
+            self._withdraw_admissions(difference, deployer.subject.title)
+            reached.withdraw_admissions(deployer.subject.title)
+            # No run fails for the upstream of a fork, nor for standard input, which may have the deployed objects.
+            if difference.target.may_be_own_source and deployer.subject.file != STANDARD_INPUT:
+                unread += reached.unread
+
+        if is_helm_release(deployer.subject) and not text_at(deployer.subject.value, "spec", "targetNamespace"):
+            # It installs into its own namespace, which whoever deploys the HelmRelease can change.
+            return [item._replace(namespace=EVERYWHERE) for item in unread]
+        return unread
+
+    def _compare(self, target: DeployedFolder) -> _Difference:
         contents = self._reach.list_contents(target)
-        return _Reading(target, contents, unapplied_settings(target, contents))
+        unapplied = unapplied_settings(target, contents)
+        reason = f"podlaw does not apply {', '.join(unapplied) or 'its values'}"
+        return _Difference(target, contents, unapplied, self._choose_scope(target, contents, set(unapplied)), reason)
 
-    def _note_gap(self, deployer: Deployer, unread: list[Unread]) -> None:
-        """Swap the notice that a deployer is not checked for one about a gap, so that it is not reported twice."""
-        subject, unit = deployer.subject, deployer.content.unit
-        old = next((item for item in unit.unchecked if item.title == subject.title and item.gap is None), None)
-        if old and is_deployer(subject):  # `DeployerCheck` has given it the reason
-            text, clusters = old.text, {target.cluster for target in deployer.targets}
-        else:  # a HelmRelease, which has one target, or a deployer without a notice; no clusters means any
-            text, clusters = f"{self._read(deployer.targets[0]).reason}: pipe `helm template` to `-f -`", set()
-
-        new = Notice(subject.title, text, subject.file, subject.line, name=UNAPPLIED_PATCH, identity=subject.identity)
-        unit.unchecked = [*(item for item in unit.unchecked if item is not old), new]
-        note_gap(unit, new, unread, self._reader.settings, clusters=clusters)
-
-    def _withdraw_affected(self, reading: _Reading, deployer_title: str) -> list[Unread]:
-        """Withdraw the admission of all that the unapplied settings may change, and return those objects."""
-        target, scope = reading.target, self._choose_scope(reading)
-        if scope is _Scope.NOTHING:
-            return []
-
-        affected = [item._replace(namespace=move_namespace(item.namespace, target)) for item in self._scan(reading)]
-        for content in reading.contents:
-            subjects = list_relevant(content)
-            if scope is _Scope.PATCHED:
-                subjects = [subject for subject in subjects if may_patch(target.overlay, subject)]
-            affected += (_as_unread(subject, content, target) for subject in subjects)
-            keeps_admission = scope is _Scope.OTHER_RELEASE and self._is_deployed_as_read(content)
-            if not keeps_admission:
-                withdraw_admission(content.unit, subjects, f"{deployer_title} may change it: {reading.reason}")
-
-        reached = self._reach.follow_deployers(affected)
-        reached.withdraw_admissions(deployer_title)
-        return reached.unread
-
-    def _choose_scope(self, reading: _Reading) -> _Scope:
-        target, contents, unapplied = reading
-        if any(content.is_chart and has_other_values(content.settings, target) for content in contents):
-            return _Scope.OTHER_RELEASE
-        if may_change_amounts(set(unapplied) - _PATCHES):  # requests, limits or replicas
+    def _choose_scope(self, target: DeployedFolder, contents: list[Content], unapplied: set[str]) -> _Scope:
+        charts = (content for content in contents if content.is_chart)
+        if any(applied_settings.has_other_values(chart.settings, target) for chart in charts):
+            return _Scope.OTHER_VALUES
+        if applied_settings.may_change_amounts(unapplied - _PATCHES):  # requests, limits or replicas
             return _Scope.ALL
-        renames = not RENAMING_SETTINGS.isdisjoint(unapplied)
-        if renames and any(self._copy_counts[key] > 1 for key in self._list_object_keys(target)):
-            return _Scope.ALL
+        renames = unapplied & applied_settings.RENAMING_SETTINGS
+        if renames and any(self._copy_counts[key] > 1 for key in self._list_keys(target)):
+            return _Scope.ALL  # once the copies of an object have different names, a quota counts them all
         has_failed = target.build_path in self._reader.failed_builds  # the folder was then read without patches
-        return _Scope.PATCHED if has_failed or _PATCHES.intersection(unapplied) else _Scope.NOTHING
+        return _Scope.PATCHED if has_failed or unapplied & _PATCHES else _Scope.NOTHING
 
-    def _scan(self, reading: _Reading) -> Iterator[Unread]:
-        """Yield the objects that no content has, because only other values switch them on, or only a build has them."""
-        target, contents, unapplied = reading
-        if any(content.is_chart for content in contents):
-            yield from scan_chart(target.folder, release_settings(target).namespace, self._reader)
-        elif "components" in unapplied or (target.build_path in self._reader.failed_builds and not contents):
+    @cached_property
+    def _copy_counts(self) -> Counter[_ObjectKey]:
+        """How often each object is deployed."""
+        distinct = {(item.subject.object_key, target) for item in self._reach.deployers for target in item.targets}
+        return Counter(key for _deployer, target in distinct for key in self._list_keys(target))
+
+    def _list_keys(self, target: DeployedFolder) -> Iterator[_ObjectKey]:
+        for content in self._reach.list_contents(target):
+            for subject in content.subjects:
+                namespace = _as_unread(subject, content, target).namespace
+                yield _ObjectKey(target.cluster, namespace, subject.kind, subject.name)
+
+    def _find_unread(self, difference: _Difference) -> list[Unread]:
+        """Return the objects that may differ, each in the namespace that it is deployed to."""
+        unrendered = self._find_unrendered(difference)
+        unread = [item._replace(namespace=move_namespace(item.namespace, difference.target)) for item in unrendered]
+        for content in difference.contents:
+            unread += (_as_unread(subject, content, difference.target) for subject in difference.list_affected(content))
+        return unread
+
+    def _find_unrendered(self, difference: _Difference) -> Iterator[Unread]:
+        """Search the source files for objects that only other values switch on, or that only Flux's build has."""
+        target = difference.target
+        has_no_build = target.build_path in self._reader.failed_builds and not difference.contents
+        if any(content.is_chart for content in difference.contents):
+            yield from scan_chart(target.folder, applied_settings.release_settings(target).namespace, self._reader)
+        elif "components" in difference.unapplied or has_no_build:
             components = target.overlay.fields.get("components", ())
             build = self._reader.planner.discovery.kustomizations.as_flux_builds(target.folder, components)
             yield from scan_kustomizations(build, self._reader)
 
-    @cached_property
-    def _copy_counts(self) -> Counter[tuple[str, ...]]:
-        """How often each object is deployed. If the copies get other names, a quota counts them all."""
-        distinct = {(item.subject.object_key, target) for item in self._reach.deployers for target in item.targets}
-        return Counter(key for _, target in distinct for key in self._list_object_keys(target))
-
-    def _list_object_keys(self, target: DeployedFolder) -> Iterator[tuple[str, ...]]:
-        for content in self._reach.list_contents(target):
-            for subject in content.subjects:
-                yield target.cluster, _as_unread(subject, content, target).namespace, subject.kind, subject.name
+    def _withdraw_admissions(self, difference: _Difference, deployer_title: str) -> None:
+        reason = f"{deployer_title} may change it: {difference.reason}"
+        for content in difference.contents:
+            keeps_admission = difference.scope is _Scope.OTHER_VALUES and self._is_deployed_as_read(content)
+            if not keeps_admission:
+                withdraw_admission(content.unit, difference.list_affected(content), reason)
 
     def _is_deployed_as_read(self, chart: Content) -> bool:
         """Whether another deployer gives a chart the values that it was rendered with."""
         targets = (target for target in self._reach.targets if target.folder == chart.path)
-        return any(not has_other_values(chart.settings, target) for target in targets)
+        return any(not applied_settings.has_other_values(chart.settings, target) for target in targets)
+
+    def _add_notice(self, deployer: Deployer, unread: list[Unread]) -> None:
+        """Take step 3. The notice replaces one that only says "not checked", so that nothing is reported twice."""
+        subject, unit = deployer.subject, deployer.content.unit
+        old = next((item for item in unit.unchecked if item.title == subject.title and item.gap is None), None)
+        text, clusters = self._describe_gap(deployer, old)
+        new = Notice(subject.title, text, subject.file, subject.line, name=UNAPPLIED_PATCH, identity=subject.identity)
+        unit.unchecked = [*(item for item in unit.unchecked if item is not old), new]
+        note_gap(unit, new, unread, self._reader.settings, clusters=clusters)
+
+    def _describe_gap(self, deployer: Deployer, old_notice: Notice | None) -> tuple[str, set[str]]:
+        """Return the text for a notice, and the clusters that it concerns; an empty set means any."""
+        if old_notice and is_deployer(deployer.subject):  # unlike that of a HelmRelease, it already gives the reason
+            return old_notice.text, {target.cluster for target in deployer.targets}
+        difference = self._compare(deployer.targets[0])  # a HelmRelease has only one
+        return f"{difference.reason}: pipe `helm template` to `-f -`", set()
 
 
 def _as_unread(subject: Subject, content: Content, target: DeployedFolder) -> Unread:
-    """Return an object that was read, in the namespace that a target may give it."""
+    """Return an object of a content as unread, in the namespace that a target may give it."""
     written = "" if content.may_lack_namespace(subject) else subject.namespace
     namespace = move_namespace(EVERYWHERE if may_move(target.overlay, subject) else written, target)
     role = role_of(subject)
-    return Unread(role, namespace, real(subject.file), subject if role is Role.DEPLOYER else None)
+    return Unread(role, namespace, real(subject.file), deployer=subject if role is Role.DEPLOYER else None)
