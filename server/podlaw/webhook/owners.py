@@ -68,12 +68,12 @@ class Ownership(Record, frozen=True):
 
     def subject(self, review: Review, value: dict[str, Any]) -> Subject:
         """Return a version of the reviewed object as rules see it: without owner references that do not count."""
-        references = items_at(value, "metadata", "ownerReferences")
+        references = items_at(value, *_REFERENCES)
         if references and self.trust in (Trust.CUSTOM_ONLY, Trust.NONE):
             kept = []
             if self.trust is Trust.CUSTOM_ONLY:
                 kept = [reference for reference in references if text_at(reference, "kind") not in CONTROLLERS]
-            value = changed(value, ("metadata", "ownerReferences"), kept)
+            value = changed(value, _REFERENCES, kept)
         return Subject(review.kind, value, "", review.namespace, self.owner)
 
 
@@ -84,7 +84,7 @@ async def ownership_of(review: Review, view: View) -> Ownership:
     if _is_from_trusted_user(review):
         return await _read_owners(review, view)
 
-    kinds = {text_at(reference, "kind") for reference in items_at(review.value, "metadata", "ownerReferences")}
+    kinds = {text_at(reference, "kind") for reference in items_at(review.value, *_REFERENCES)}
     unproven = Ownership(trust=Trust.NONE if kinds.issubset(CONTROLLERS) else Trust.CUSTOM_ONLY)
     is_new_reference = review.old is None or controller_of(review.old) != controller_of(review.value)
     if is_new_reference:

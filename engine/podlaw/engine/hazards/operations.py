@@ -57,11 +57,9 @@ def of_operation(term: Term, operands: list[Value]) -> Value | None:  # noqa: PL
 
 def _of_constant(term: Term) -> Value:
     constant = term.data
-    if constant is None:
-        return Value()
     if term.type == TEXT:
         return Value(constants=frozenset((constant,)))
-    if not term.type.numeric:
+    if constant is None or not term.type.numeric:
         return Value()
     number = constant.exact if isinstance(constant, Quantity) else Fraction(constant)
     return Value(constants=frozenset((number,)), may_be_negative=number < 0)

@@ -90,9 +90,7 @@ def example_problems(
 def _expects_error(example: Example, error: Exception) -> bool:
     """Whether an example lists exactly this error under ``refuses``."""
     messages = next((plain_value(node) for word, node in example.expected if word == "refuses"), None)
-    if messages is None or not isinstance(error, RequestError):
-        return False
-    return "; ".join(messages) == str(error)
+    return messages is not None and isinstance(error, RequestError) and "; ".join(messages) == str(error)
 
 
 def _unknown_input_hint(fact_schema: FactSchema, rule: Rule, inputs: Container[str]) -> str:
