@@ -49,7 +49,7 @@ kinds:
       owners: {type: list of Reference, path: metadata.ownerReferences, about: Its owners.}
       stored: {type: optional Object, path: stored, about: The existing object that it replaces.}
       templates: {type: list of Template, path: templates, about: "The Pods and PVCs that it creates. For a Pod or PVC, also itself."}
-      eligibleNodes: {type: optional int64, path: podlaw.nodes, internal: true, about: "For a DaemonSet: how many of the Nodes in the input it selects."}
+      eligibleNodes: {type: optional int64, path: podlaw.nodes, internal: true, about: "For a DaemonSet: how many of the Nodes in the input it may use."}
       deployer: {type: text, path: podlaw.deployer, internal: true, about: "For a hook of Argo CD: Flux, if that applies it instead."}
       hasUnknownUsage:
         type: boolean

@@ -3,7 +3,8 @@
 import pytest
 import yaml
 
-from tests.builders import container, deployment, limit_range, manifest, node, pod, quota, within
+from tests.builders import container, deployment, limit_range, manifest, namespace, node, pod, quota, within
+from tests.cluster.fake_cluster import fake_cluster
 from tests.repositories.manifests import CHART, words
 from tests.repositories.quotas import autoscaler, budget, charts
 
@@ -239,3 +240,56 @@ def test_a_daemon_set_needs_quota_only_for_the_nodes_that_it_selects(verdict, na
 def test_the_nodes_of_a_named_file_count_for_a_chart(repository, pods, status):
     files = charts(daemon_set()) | {"cluster.yaml": yaml.safe_dump_all([*NODES, budget({"pods": pods})])}
     assert repository(files, "-f", "cluster.yaml", "-f", "agent").status == status
+
+
+@pytest.mark.parametrize(
+    ("namespace", "other_namespace"), [("shop", ""), ("", "shop")], ids=["named workload", "named others"]
+)
+@pytest.mark.parametrize(
+    ("others", "resource"),
+    [([autoscaler("scaler", 3)], "pods"), ([service("a"), service("b"), service("c")], "services")],
+    ids=["an autoscaler", "Services"],
+)
+@pytest.mark.parametrize(("hard", "status"), [("2", 1), ("3", 0)])
+def test_objects_may_meet_if_only_some_name_their_namespace(  # noqa: PLR0913, PLR0917
+    repository, namespace, other_namespace, others, resource, hard, status
+):
+    objects = [within(namespace, deployment()), *(within(other_namespace, item) for item in others)]
+    ran = repository({"web.yaml": yaml.safe_dump_all([*objects, budget({resource: hard})])})
+    assert ran.status == status
+    assert ("pass `-n shop`, or the right one" in words(ran)) == bool(status)
+    assert repository({}, "-n", "shop").status == status
+
+
+def test_the_namespace_settles_where_an_autoscaler_goes(repository):
+    objects = [deployment(), within("", autoscaler("scaler", 3)), budget({"pods": "2"})]
+    assert repository({"web.yaml": yaml.safe_dump_all(objects)}, "-n", "blog").status == 0
+
+
+def test_a_service_does_not_count_twice_if_its_copy_names_no_namespace(verdict):
+    objects = [deployment(), service("a"), within("", service("a")), budget({"services": "1"})]
+    assert verdict({}, objects) == (0, "admitted")
+
+
+@pytest.mark.parametrize(("tolerations", "status"), [([], 0), ([{"operator": "Exists"}], 1)])
+def test_a_daemon_set_needs_no_quota_for_a_node_that_is_reserved_for_others(verdict, tolerations, status):
+    agent, reserved = daemon_set(), node("control")
+    agent["spec"]["template"]["spec"]["tolerations"] = tolerations
+    reserved["spec"] = {"taints": [{"key": "node-role.kubernetes.io/control-plane", "effect": "NoSchedule"}]}
+    assert verdict({}, [agent, *NODES, reserved, budget({"pods": "3"})])[0] == status
+
+
+@pytest.mark.parametrize(("selector", "pods", "status"), [({}, "2", 1), ({}, "3", 0), ({"pool": "gpu"}, "1", 0)])
+def test_why_counts_the_nodes_of_the_cluster_for_a_new_daemon_set(repository, tmp_path, selector, pods, status):
+    agent = daemon_set()
+    agent["spec"]["template"]["spec"]["nodeSelector"] = selector
+    with fake_cluster(tmp_path, namespace(), *NODES, quota({"pods": pods})) as cluster:
+        ran = repository({"agent.yaml": yaml.safe_dump(agent)}, "--kubeconfig", str(cluster.kubeconfig), command="why")
+    assert ran.status == status
+    assert repository({"cluster.yaml": yaml.safe_dump_all([*NODES, quota({"pods": pods})])}).status == status
+
+
+@pytest.mark.parametrize(("pods", "closing"), [("2", "A quota"), ("3", "If the manifests are new, a quota")])
+def test_a_quota_that_is_too_small_without_its_usage_is_so_for_deployed_manifests_too(repository, pods, closing):
+    objects = [deployment(replicas=3), quota({"pods": pods}, used={"pods": "1"})]
+    assert f"{closing} is too small" in words(repository({"web.yaml": yaml.safe_dump_all(objects)}))

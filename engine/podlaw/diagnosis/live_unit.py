@@ -9,7 +9,7 @@ A subject without a ``source`` comes from the cluster and not from a file.
 from dataclasses import replace
 from typing import Any, Final
 
-from podlaw.cluster.resources import PODS
+from podlaw.cluster.resources import NODES, PODS
 from podlaw.diagnosis.inventory import Inventory
 from podlaw.diagnosis.new_constraints import namespaces_with_new_constraints
 from podlaw.diagnosis.observation import Observation
@@ -22,6 +22,7 @@ from podlaw.manifests.objects.workloads import subjects_of
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import Previous
 from podlaw.manifests.units.subjects import CLAIM, QUOTA, ObjectKey, Owner, Subject
+from podlaw.workloads.placing.pod_identity import is_daemon
 
 _POD_COUNT: Final = ("spec", "hard", "count/pods")
 
@@ -76,6 +77,8 @@ def add_cluster_state(unit: Documents, inventory: Inventory) -> LiveUnit:
     live_unit = LiveUnit(unit, objects, namespaces)
     unit.subjects = [_mark_existing(subject, live_unit.find(subject)) for subject in unit.subjects]
     unit.state.finished_pods.update(_count_finished_pods(unit, inventory))
+    if any(is_daemon(subject) and subject.source for subject in unit.subjects):  # a stored one reports its Nodes
+        unit.state.shared_nodes = inventory.listing(NODES).items
     return live_unit
 
 

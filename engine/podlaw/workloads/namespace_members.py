@@ -14,7 +14,7 @@ import msgspec
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.manifests.problems.undecodable import undecodable
-from podlaw.manifests.units.state import is_surrounding
+from podlaw.manifests.units.state import is_in_namespace
 from podlaw.manifests.units.subjects import LIMITING, Subject
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
@@ -75,9 +75,8 @@ class MemberIndex:
     def __init__(self, objects: Iterable[Subject], answers: Iterable[Answer]) -> None:
         self.by_namespace: dict[str, list[Member]] = defaultdict(list)
         self._by_name: dict[tuple[str, ...], list[Member]] = defaultdict(list)
-        for subject in objects:
-            if subject.kind not in ("", "Node") and not is_surrounding(subject):
-                self._add(subject)
+        for subject in filter(is_in_namespace, objects):
+            self._add(subject)
         for answer in answers:
             self.find_or_add(answer.subject).answers.append(answer)
 

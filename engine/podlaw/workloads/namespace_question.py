@@ -19,7 +19,7 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
 from podlaw.workloads.namespace_members import Member
 from podlaw.workloads.namespace_request import evaluated_template, namespace_object, namespace_request
-from podlaw.workloads.placing.node_eligibility import selection_of, selects
+from podlaw.workloads.placing.node_eligibility import count_daemon_nodes
 from podlaw.workloads.placing.pod_identity import is_daemon
 from podlaw.workloads.trimmed_pods import with_stand_in_uid
 
@@ -85,9 +85,8 @@ class NamespaceQuestion(NamedTuple):
         if member.subject.source:
             manifest = member.subject.source.delivery.note_deployer(manifest)
         for daemon in filter(is_daemon, (answer.subject for answer in member.answers if answer.quotas)):
-            # A tainted Node counts, because the taint may go. If no Node matches, the input has only some of them.
-            if selection_of(daemon.value) and (count := sum(selects(daemon.value, node) for node in self.nodes)):
-                manifest = changed(manifest, (OWN_NOTES, "nodes"), count)
+            if self.nodes:  # if it can use none of them, the one that it is meant for is missing from the input
+                manifest = changed(manifest, (OWN_NOTES, "nodes"), count_daemon_nodes(daemon.value, self.nodes) or 1)
         sent = namespace_object(member.subject.kind, manifest, templates)
         sent.unknown_usage = any(self._has_unknown_usage(answer) for answer in member.answers)
 

@@ -12,8 +12,11 @@ from podlaw.manifests.reach.positions import Workloads
 from podlaw.manifests.units.subjects import Subject
 
 
-def list_combinations(own: Workloads, groups: Sequence[Workloads]) -> list[tuple[Subject, ...]]:
-    """Return the objects of all groups, first with the first variant of each workload, then with the second one."""
+def list_combinations(own: Workloads, groups: Sequence[Workloads], namespace: str) -> list[tuple[Subject, ...]]:
+    """Return the objects of all groups, first with the first variant of each workload, then with the second one.
+
+    Each group brings along the other objects of its own namespace, and those of ``namespace``.
+    """
     turns: dict[Workloads, int] = {}
     next_turns: dict[tuple[str, str], int] = {}
     for group in groups:
@@ -23,7 +26,7 @@ def list_combinations(own: Workloads, groups: Sequence[Workloads]) -> list[tuple
 
     matching = [group for group in groups if _have_matching_names(group, own)]
     by_turn = ([group for group in groups if turns[group] == turn] for turn in sorted({0, *turns.values()}))
-    return list(dict.fromkeys(_join([own, *matching, *in_turn, *groups]) for in_turn in by_turn))
+    return list(dict.fromkeys(_join([own, *matching, *in_turn, *groups], namespace) for in_turn in by_turn))
 
 
 def _have_matching_names(first: Workloads, second: Workloads) -> bool:
@@ -31,7 +34,7 @@ def _have_matching_names(first: Workloads, second: Workloads) -> bool:
     return has_same_end or bool(first.position.environments & second.position.environments)
 
 
-def _join(groups: Iterable[Workloads]) -> tuple[Subject, ...]:
+def _join(groups: Iterable[Workloads], namespace: str) -> tuple[Subject, ...]:
     """Return the first object of each name. Of the renderings of one chart, only the first counts at all."""
     objects: list[Subject] = []
     taken_names: set[tuple[str, str]] = set()
@@ -39,9 +42,10 @@ def _join(groups: Iterable[Workloads]) -> tuple[Subject, ...]:
     for group in dict.fromkeys(groups):
         charts = group.position.unit.charts
         if not (charts & taken_charts and taken_names.intersection(map(_name_in_namespace, group.subjects))):
-            new = [item for item in group.subjects + group.other_objects if _name_in_namespace(item) not in taken_names]
-            objects += new
-            taken_names.update(map(_name_in_namespace, new))
+            for items in (group.subjects, *map(group.list_others_in, (group.position.namespace, namespace))):
+                new = [item for item in items if _name_in_namespace(item) not in taken_names]
+                objects += new
+                taken_names.update(map(_name_in_namespace, new))
             taken_charts |= charts
     return tuple(objects)
 

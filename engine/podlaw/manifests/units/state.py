@@ -416,6 +416,11 @@ def is_surrounding(subject: Subject) -> bool:
     return subject.kind in SURROUNDINGS and is_of(subject.value, SURROUNDINGS[subject.kind])
 
 
+def is_in_namespace(subject: Subject) -> bool:
+    """Whether an object counts for a namespace, which a Node, a Namespace and a class do not."""
+    return subject.kind not in ("", "Node") and not is_surrounding(subject)
+
+
 def is_of(value: Mapping[str, Any], group: str) -> bool:
     """Whether an object belongs to an API group; an object without ``apiVersion`` does."""
     version = value.get("apiVersion")

@@ -1,5 +1,6 @@
 """Asks the shipped rules which Nodes a Pod may use, going by their labels and taints."""
 
+from collections.abc import Iterable
 from typing import Any
 
 from podlaw.manifests.json_path import at, changed
@@ -28,6 +29,11 @@ def may_use(pod: Any, node: Any) -> bool:
 def runs_on(template: Any, node: Any) -> bool:
     """Whether the template of a DaemonSet is known to select a Node, and to tolerate its taints."""
     return _ask("isDaemonNode", template, node)
+
+
+def count_daemon_nodes(template: Any, nodes: Iterable[Any]) -> int:
+    """Return on how many Nodes a DaemonSet may run once they are healthy. Malformed input rules out none."""
+    return sum(_ask("mayBeDaemonNode", template, node, if_unknown=True) for node in nodes)
 
 
 def is_kept_off_by_taint(template: Any, node: Any) -> bool:
