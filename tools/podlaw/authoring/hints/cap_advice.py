@@ -14,17 +14,13 @@ from typing import NamedTuple
 
 from podlaw.engine.checker.enforced_limits import find_owner, write_call
 from podlaw.engine.checker.expressions import Checker
+from podlaw.engine.checker.known_comparisons import without_conversions
+from podlaw.engine.checker.named_values import expand
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.syntax.effects import Deny
 from podlaw.engine.syntax.expression_tree import Tree, bare_names, expressions
 from podlaw.engine.syntax.rule_tree import Rule
-
-
-class Limit(NamedTuple):
-    """The read of a limit, such as `c.limits["cpu"]` or `enforcedLimit(pod, c, "cpu")`."""
-
-    read: Term
-    resource: Term
+from podlaw.engine.syntax.types import QUANTITY
 
 
 class Cap(NamedTuple):
@@ -36,20 +32,20 @@ class Cap(NamedTuple):
     total: Term
     operator: str
     bound: Term
-    aggregate: Term
-    """The `sum of` or `max of` within the total."""
-    limit: Limit
-    is_bare: bool
-    """Whether the total is only that aggregate, and not a multiple of it."""
 
 
-def write_remedy(cap: Cap, rule: Rule, checker: Checker) -> str:
-    """Return the advice about a cap in a rule."""
+def resource_of(limit: Term) -> Term:
+    """Return the `"cpu"` of `c.limits["cpu"]` or `enforcedLimit(pod, c, "cpu")`."""
+    return limit.parts[-1]
+
+
+def write_remedy(cap: Cap, aggregate: Term, limit: Term, rule: Rule, checker: Checker) -> str:
+    """Return the advice about a cap in a rule, whose total has a `sum of` or `max of` that reads a limit."""
     condition, declared_names = _find_condition(cap.comparison, rule, checker)
-    unlimited = _write_unlimited_test(cap, checker)
-    loops = cap.aggregate.tree.loops
+    unlimited = _write_unlimited_test(cap, aggregate, limit, checker)
+    loops = aggregate.tree.loops
     visible_names = {*declared_names, *checker.fact_schema.inputs, *(loop.name for loop in loops)}
-    if not unlimited or not bare_names(loops, cap.aggregate.tree.where, cap.limit.resource.tree) <= visible_names:
+    if not unlimited or not bare_names(loops, aggregate.tree.where, resource_of(limit).tree) <= visible_names:
         return "test the limit of each container"  # the names in a definition mean nothing outside it
 
     remedy = f"write the condition as `{_insert_test(unlimited, cap, condition)}`"
@@ -72,23 +68,30 @@ def _insert_test(unlimited: str, cap: Cap, condition: str) -> str:
     return corrected if unguarded == comparison else unguarded.replace(comparison, f"({corrected})")
 
 
-def _write_unlimited_test(cap: Cap, checker: Checker) -> str:
+def _write_unlimited_test(cap: Cap, aggregate: Term, limit: Term, checker: Checker) -> str:
     """Return the test that the aggregate's loop meets an unlimited container; "" if it cannot be written."""
-    container, pod = find_owner(cap.limit.read, "Container"), find_owner(cap.aggregate, "Pod")
+    container, pod = find_owner(limit, "Container"), find_owner(aggregate, "Pod")
     if container is None or pod is None:
         return ""
-    arguments = {"pod": pod.tree, "container": container.tree, "resource": cap.limit.resource.tree}
+    arguments = {"pod": pod.tree, "container": container.tree, "resource": resource_of(limit).tree}
     enforced = write_call("limit of the container", checker.policy, **arguments)
     if not enforced:
         return ""
 
     test = f"{enforced} is absent"
     # `c.limits[...]` also misses a pod-level limit, such as 16Gi. Without a calculation, the same bound fits that.
-    if cap.limit.read.operation == "index" and cap.is_bare:
+    if limit.operation == "index" and _is_bare_aggregate(cap.total, checker):
         test += f" or {enforced} {cap.operator} {cap.bound.tree}"
-    if where := cap.aggregate.tree.where:
+    if where := aggregate.tree.where:
         test = f"({where}) and ({test})"
-    return "".join(f"any {loop.name} in {loop.source} where " for loop in cap.aggregate.tree.loops) + test
+    return "".join(f"any {loop.name} in {loop.source} where " for loop in aggregate.tree.loops) + test
+
+
+def _is_bare_aggregate(total: Term, checker: Checker) -> bool:
+    """Whether a value is `sum of c.limits[...]` or `(sum of c.limits)[...]`, and not a multiple of that."""
+    value = without_conversions(expand(total, checker, checker.policy.is_added))
+    is_aggregate = value.operation == "aggregate" and without_conversions(value.parts[0]).operation != "binary"
+    return total.type == QUANTITY and (is_aggregate or value.operation == "index")
 
 
 def _find_condition(comparison: Tree, rule: Rule, checker: Checker) -> tuple[str, set[str]]:

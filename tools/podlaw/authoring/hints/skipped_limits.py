@@ -1,95 +1,97 @@
-"""Finds *caps*, comparisons of a ``sum of`` or ``max of`` limits with a bound, that let an unlimited container pass::
+"""Finds conditions in a rule that let a container without a limit pass, such as this one::
 
     when: (sum of c.limits["memory"] for c in pod.sidecars) > 4Gi
 
-:mod:`.partial_sums` splits the conditions of a rule into the single tests that this module looks at.
+The rule should reject a Pod whose sidecars can use more than 4Gi, but a sidecar without a limit adds nothing to the
+sum. Such a comparison of a *total* with a *bound* is a *cap*. `sum of` and `max of` are *aggregates*.
+
+A `Term` is a node of an expression: ``operation`` is its kind, ``data`` its operator or name, ``parts`` its operands.
 """
 
 from collections.abc import Callable, Iterator
 from typing import Final
 
-from podlaw.authoring.hints.cap_advice import Cap, Limit, write_remedy
-from podlaw.engine import Problem
-from podlaw.engine.checker.checked_rules import CheckedRule
-from podlaw.engine.checker.expressions import Checker
+from podlaw.authoring.hints.cap_advice import Cap, resource_of
 from podlaw.engine.checker.known_comparisons import without_conversions
-from podlaw.engine.checker.listed_values import is_resource_of, read_section
+from podlaw.engine.checker.listed_values import ListedValues, is_resource_of, read_section
 from podlaw.engine.checker.reachability import MIRRORED, OPPOSITES
 from podlaw.engine.checker.terms import Term
-from podlaw.engine.syntax.types import QUANTITY
 from podlaw.engine.values.records import Record
 
-_VERB_BY_EFFECT: Final = {"deny": "reject", "warn": "warn about"}
-_CALCULATIONS: Final = ("otherwise", "call", "binary", "index")
+# Keys in rules/api/missing-values.json, each with an example of what it lists.
+_LIMIT_FUNCTIONS: Final = "enforced limits"  # enforcedLimit
+_LIMIT_MAPS: Final = "maps of limits"  # Container.limits
+_UNLIMITED_BY_DEFAULT: Final = "unlimited by default"  # memory
+
+_CALCULATIONS: Final = ("binary", "call", "index", "otherwise")  # a + b, f(a), a[b], a otherwise b
+
+
+def read_cap(test: Term, *, is_negated: bool) -> Cap | None:
+    """Return a test as `total > bound` or `total >= bound`; None if it cannot be written so."""
+    if test.operation != "compare" or test.data not in ("<", "<=", ">", ">="):
+        return None
+    left, right = test.parts
+    operator = OPPOSITES[test.data] if is_negated else test.data  # `not (a <= b)` means `a > b`
+    if operator in (">", ">="):
+        return Cap(comparison=test.tree, is_negated=is_negated, total=left, operator=operator, bound=right)
+    return Cap(comparison=test.tree, is_negated=is_negated, total=right, operator=MIRRORED[operator], bound=left)
 
 
 class SkippedLimits(Record, frozen=True):
-    """Finds the caps in one rule. ``terms`` are all its terms, and ``expand`` looks into its author's definitions."""
+    """Searches the totals of one rule. ``expand`` replaces a name that the rule's author defined with its value."""
 
-    rule: CheckedRule
-    terms: list[Term]
-    checker: Checker
+    rule_terms: list[Term]
+    listed_values: ListedValues
     expand: Callable[[Term], Term]
 
-    def find_hints(self, test: Term, effect: str, *, applies_if: bool) -> Iterator[Problem]:
-        """Yield a hint if a test is a cap on limits that can be missing. ``applies_if`` is the result that it needs."""
-        if test.operation != "compare" or test.data in ("=", "!=", "in"):
-            return
-        total, bound = test.parts
-        operator = test.data if applies_if else OPPOSITES[test.data]
-        if operator in ("<", "<="):
-            total, bound, operator = bound, total, MIRRORED[operator]
+    def find_first(self, total: Term) -> tuple[Term, Term] | None:
+        """Return the first aggregate in a total that lets an unlimited container pass, and the limit that it reads."""
+        for aggregate, element in self._list_aggregates(total):
+            for limit in self._list_limits(element):
+                if self._may_be_unlimited(limit) and not self._is_tested_alone(limit):
+                    return aggregate, limit
+        return None
 
-        for aggregate, limit in self._find_summed_limits(total):
-            if self._may_be_unlimited(limit) and not self._is_tested_alone(limit):
-                is_bare = self._is_bare_aggregate(total)
-                cap = Cap(test.tree, not applies_if, total, operator, bound, aggregate, limit, is_bare)
-                remedy = write_remedy(cap, self.rule.rule, self.checker)
-                message = f"hint: `{aggregate.data} of` skips a container without a limit"
-                advice = f"so a Pod with an unlimited container passes. To {_VERB_BY_EFFECT[effect]} it, {remedy}"
-                yield test.tree.place.problem(message, advice, written=test.tree)
-                return
+    def _list_aggregates(self, total: Term) -> Iterator[tuple[Term, Term]]:
+        """Yield each aggregate that makes a total grow, with its element: the `x` in `sum of x for ...`."""
+        match total := self.expand(total):
+            case Term(parts=(element,)) if _is_aggregate(total):
+                yield total, element
+            case Term("index", parts=(amounts, key)) if _is_aggregate(inner := self.expand(amounts)):
+                # Treat `(sum of c.limits for ...)["cpu"]` as `sum of c.limits["cpu"] for ...`.
+                yield inner, Term("index", total.type, optional=True, tree=total.tree, parts=(*inner.parts, key))
+            case Term("binary", data="-" | "/" | "div", parts=(left, _right)):  # these grow only with the left side
+                yield from self._list_aggregates(left)
+            case Term(operation) if operation in _CALCULATIONS:
+                for operand in total.parts:
+                    yield from self._list_aggregates(operand)
 
-    def _find_summed_limits(self, total: Term) -> Iterator[tuple[Term, Limit]]:
-        """Yield each `sum of` or `max of` with which a value grows, together with each limit that it reads."""
-        total = self.expand(total)
-        aggregate = self.expand(total.parts[0]) if total.operation == "index" else total
-        if aggregate.operation == "aggregate" and aggregate.data in ("sum", "max"):
-            (element,) = aggregate.parts
-            if total is not aggregate:  # as in `(sum of c.limits for c in ...)["cpu"]`
-                element = Term("index", total.type, optional=True, tree=total.tree, parts=(element, total.parts[1]))
-            for limit in filter(None, map(self._read_limit, self._list_operands(element))):
-                yield aggregate, limit
-        elif total.operation in _CALCULATIONS:
-            increasing_parts = total.parts[:1] if total.data in ("-", "/", "div") else total.parts
-            for part in increasing_parts:
-                yield from self._find_summed_limits(part)
+    def _list_limits(self, element: Term) -> Iterator[Term]:
+        element = self.expand(element)
+        if limit := self._find_limit(element):
+            yield limit
+        if element.operation in _CALCULATIONS:
+            for operand in element.parts:
+                yield from self._list_limits(operand)
 
-    def _list_operands(self, calculation: Term) -> list[Term]:
-        term = self.expand(calculation)
-        parts = term.parts if term.operation in _CALCULATIONS else ()
-        return [term, *(operand for part in parts for operand in self._list_operands(part))]
+    def _find_limit(self, term: Term) -> Term | None:
+        """Return the `enforcedLimit(pod, c, RESOURCE)` or `c.limits[RESOURCE]` that a term stands for."""
+        if term.operation == "apply" and term.data in read_section(_LIMIT_FUNCTIONS) and len(term.parts) > 1:
+            return term
+        return self.listed_values.find_entry(term, _LIMIT_MAPS)
 
-    def _read_limit(self, term: Term) -> Limit | None:
-        """Recognize `enforcedLimit(pod, c, RESOURCE)` and `c.limits[RESOURCE]`, by the names that the rules list."""
-        if term.operation == "apply" and term.data in read_section("enforced limits") and len(term.parts) > 1:
-            return Limit(term, resource=term.parts[-1])
-        entry = self.checker.missing.listed.find_entry(term, "maps of limits")
-        return Limit(entry, resource=entry.parts[1]) if entry else None
+    def _may_be_unlimited(self, limit: Term) -> bool:
+        """Whether a container without a limit can use any amount. Of a device such as a GPU, it gets none."""
+        names = self.listed_values.presence.list_values(resource_of(limit))  # None if it can be any resource
+        return names is None or any(is_resource_of(_UNLIMITED_BY_DEFAULT, name or "") for name in names)
 
-    def _may_be_unlimited(self, limit: Limit) -> bool:
-        """Whether a container without a limit can use any amount. Without that of a device, it gets none."""
-        resources = self.checker.missing.listed.presence.list_values(limit.resource)  # None if it can be any
-        return resources is None or any(is_resource_of("unlimited by default", name or "") for name in resources)
-
-    def _is_tested_alone(self, limit: Limit) -> bool:
+    def _is_tested_alone(self, limit: Term) -> bool:
         """Whether the rule also tests single limits of that resource, and so says what a missing one means."""
-        operands = (part for term in self.terms if term.operation in ("test", "compare") for part in term.parts)
-        tested = (self._read_limit(without_conversions(self.expand(operand))) for operand in operands)
-        return any(other and other.resource.identity() == limit.resource.identity() for other in tested)
+        tests = (term for term in self.rule_terms if term.operation in ("test", "compare"))
+        operands = (without_conversions(self.expand(operand)) for test in tests for operand in test.parts)
+        tested_limits = filter(None, map(self._find_limit, operands))
+        return any(resource_of(tested).identity() == resource_of(limit).identity() for tested in tested_limits)
 
-    def _is_bare_aggregate(self, total: Term) -> bool:
-        """Whether a value is `sum of c.limits[...]` or `(sum of c.limits)[...]`, and not a multiple of that."""
-        value = without_conversions(self.expand(total))
-        is_aggregate = value.operation == "aggregate" and without_conversions(value.parts[0]).operation != "binary"
-        return total.type == QUANTITY and (is_aggregate or value.operation == "index")
+
+def _is_aggregate(term: Term) -> bool:
+    return term.operation == "aggregate" and term.data in ("sum", "max")
