@@ -10,7 +10,6 @@ For a house rule without ``atMost``, it lowers only resources that ``explain`` o
 more than eight amounts must fall, and miss the best value if the rule allows only some, such as multiples of 256Mi.
 """
 
-from collections import defaultdict
 from collections.abc import Callable, Container, Iterator
 from fractions import Fraction
 from itertools import product
@@ -27,6 +26,7 @@ from podlaw.analysis.fixes.trials import Trials
 from podlaw.analysis.fixes.whole_amounts import in_whole_amounts
 from podlaw.engine.values import resource_lists
 from podlaw.engine.values.functions import quantity_of
+from podlaw.engine.values.grouping import grouped
 from podlaw.engine.values.quantity import Quantity, parse
 from podlaw.engine.values.scaling import THREE_DIGITS, scaled, units_of
 from podlaw.engine.verdict import Finding
@@ -133,10 +133,8 @@ def _make_cuts_shallow(trials: Trials, changes: AmountValues) -> AmountValues | 
     Equal cuts move together, as a request and its limit must; then each moves alone. The search is a bisection, so it
     assumes that the amounts that pass have no gaps.
     """
-    groups: dict[object, list[AmountPath]] = defaultdict(list)
-    for amount, text in changes.items():
-        if direction(trials.effective(amount), text) in ("lower", "remove"):
-            groups[amount.resource, quantity_of(text)].append(amount)
+    cuts = [amount for amount in changes if direction(trials.effective(amount), changes[amount]) in ("lower", "remove")]
+    groups = grouped(cuts, lambda amount: (amount.resource, quantity_of(changes[amount])))
     if len(groups) > _MAX_SINGLE:
         return None
 

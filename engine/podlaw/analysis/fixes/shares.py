@@ -10,6 +10,7 @@ finds out which is right.
 from collections.abc import Iterator, Mapping, Sequence
 from fractions import Fraction
 from math import ceil, floor
+from operator import gt, lt
 from typing import Final
 
 from podlaw.analysis.fixes.amounts import AmountPath, AmountValues
@@ -34,6 +35,7 @@ def divide_total(current: AmountValues, bound: Bound) -> Iterator[tuple[list[Amo
     quantities = {amount: quantity_of(text) for amount, text in current.items()}
     present = {amount: quantity for amount, quantity in quantities.items() if quantity is not None}
     absent = [amount for amount in quantities if amount not in present]
+    is_beyond = gt if bound.is_upper else lt
 
     for requirement in dict.fromkeys(amount.requirement for amount in current):
         for summands in _likely_summands(quantities, requirement):
@@ -42,7 +44,7 @@ def divide_total(current: AmountValues, bound: Bound) -> Iterator[tuple[list[Amo
             if share is None:
                 continue
             # Move requests and limits alike; then set the absent ones too; then only those that are added up.
-            beyond = _beyond_share(present, share, is_upper=bound.is_upper)
+            beyond = [amount for amount, summand in present.items() if is_beyond(summand, share)]
             yield beyond, share_text
             yield beyond + absent, share_text
             yield [amount for amount in beyond + absent if amount.requirement == requirement], share_text
@@ -61,13 +63,6 @@ def _likely_summands(
 
     # One amount alone, whose share is the whole total.
     yield [None]
-
-
-def _beyond_share(summands: Mapping[AmountPath, Quantity], share: Quantity, *, is_upper: bool) -> list[AmountPath]:
-    """Return the amounts that are above their share of an upper bound, or below their share of a lower one."""
-    if is_upper:
-        return [amount for amount, summand in summands.items() if summand > share]
-    return [amount for amount, summand in summands.items() if summand < share]
 
 
 def level(amounts: Sequence[Quantity | None], total: Quantity, *, is_upper: bool) -> str:

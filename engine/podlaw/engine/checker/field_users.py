@@ -14,8 +14,6 @@ class RuleWords(NamedTuple):
     finding: str
     words: frozenset[str]
     operations: tuple[str, ...]
-    affects_others: bool
-    """Whether it sets something that other rules can read."""
     rule: Rule
 
 
@@ -26,6 +24,5 @@ def field_users(tree: PolicyTree, fields: frozenset[str]) -> Iterator[RuleWords]
         rule = source.rule
         words = frozenset(definitions.follow(words_in(rule)))
         if words & fields:
-            affects_others = not rule.only_reports
             operations = rule.on or tree.policy.operations[:1]
-            yield RuleWords(rule.finding(source.rule_set.name), words, operations, affects_others, rule)
+            yield RuleWords(rule.finding(source.rule_set.name), words, operations, rule)

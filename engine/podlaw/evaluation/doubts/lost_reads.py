@@ -216,7 +216,7 @@ def _find_lost_reads_in(policy: Policy, *, is_admission: bool) -> Iterator[LostR
             reads, writes = checked.touched[checked.digests.of(user.rule)]
             for fact in _select_used_facts(lost_facts, reads | writes, user.words):
                 field = ".".join(map(unqualified, fact.name))
-                yield LostRead(input_name, fact.path, field, user.finding, user.affects_others, operations)
+                yield LostRead(input_name, fact.path, field, user.finding, not user.rule.only_reports, operations)
 
 
 def _select_used_facts(facts: Sequence[_LostFact], used: Set[FieldName], words: Set[str]) -> Iterator[_LostFact]:
