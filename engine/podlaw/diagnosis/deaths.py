@@ -110,8 +110,9 @@ class Deaths:
         self, group: Symptom, diagnosis: Diagnosis, stored: Any, unit: Documents, planned: Sequence[Any]
     ) -> Symptom:
         """Explain a group of similar deaths by the worst one that still matters."""
+        by_revision = grouped(group.alike or (group,), lambda death: revision_of(death.value))
         try:
-            cases = [self._investigate(deaths, diagnosis, stored, planned) for deaths in _split_by_revision(group)]
+            cases = [self._investigate(deaths, diagnosis, stored, planned) for deaths in by_revision.values()]
         except RequestError as error:  # a file can have any text as an amount
             return replace(group, causes=(f"The amounts behind this were not checked: {error}",))
 
@@ -273,12 +274,6 @@ def _planned_for_other_containers(kill: Symptom, explained: Sequence[Symptom]) -
         if kill.container and other.container not in ("", kill.container) and other.advice is not None:
             by_path |= {proposal.path: proposal for proposal in other.advice.proposals if proposal.path}
     return list(map(msgspec.to_builtins, by_path.values()))
-
-
-def _split_by_revision(group: Symptom) -> list[list[Symptom]]:
-    """Separate deaths whose Pods come from different versions of a template."""
-    by_revision = grouped(group.alike or (group,), lambda death: revision_of(death.value))
-    return list(by_revision.values())
 
 
 def _severity(death: Symptom) -> tuple[int, str, str]:

@@ -53,8 +53,7 @@ def _has_new_template(subject: Subject, unit: Documents) -> bool:
 
 def _reject_for(answer: Answer, topics: set[str]) -> Answer:
     """Return a copy of an answer in which the warnings about these topics are rejections."""
-    verdict = deepcopy(answer.verdict) or pb.Verdict()
-    result = replace(answer, verdict=verdict)
+    result = replace(answer, verdict=deepcopy(answer.verdict))
     for finding in result.warnings:
         if topic_of(finding) in topics:
             finding.severity = pb.SEVERITY_REFUSED

@@ -9,7 +9,7 @@ from podlaw.diagnosis.death_list import DeathList
 from podlaw.diagnosis.inventory import BUILT_IN, Inventory, controller_of, name_of, uid_of
 from podlaw.diagnosis.observation import Observation
 from podlaw.diagnosis.owners import owners_of
-from podlaw.diagnosis.symptoms import Symptom
+from podlaw.diagnosis.symptoms import Symptom, is_scaled_to_zero
 from podlaw.manifests.json_path import at, steps_of, text_at
 from podlaw.manifests.objects.kinds import Kinds
 from podlaw.manifests.objects.pod_groups import condition
@@ -87,7 +87,7 @@ def _is_current(item: Any, inventory: Inventory) -> bool:
     if item["kind"] == CLAIM or condition(item, "Complete"):
         return any(symptom.is_failure for symptom in Observation(item, inventory).symptoms)
     is_revision = controller_of(item) and item["kind"].startswith("Replica")
-    return not is_revision or at(item, ("spec", "replicas")) != 0
+    return not is_revision or not is_scaled_to_zero(item)
 
 
 def custom_resources(words: Sequence[str], inventory: Inventory, kinds: Kinds) -> Iterator[Resource]:

@@ -226,7 +226,8 @@ def _diff_data(diff: Report) -> dict[str, Any]:
     on_node = []
     for title, changes in diff.supplied.on_node:
         for change in changes:
-            for part in _list_positions(change):
+            parts = change.by_position if isinstance(change, Reordering) else [change]
+            for part in parts:
                 on_node.append({"object": title, "path": part.place, "old": part.recorded, "new": part.answered})
 
     return {
@@ -239,11 +240,6 @@ def _diff_data(diff: Report) -> dict[str, Any]:
         "onNode": on_node,
         "generated": [_search_data(search) for search in diff.searched],
     }
-
-
-def _list_positions(change: NodeDifference) -> Sequence[NodeDifference]:
-    """Return a changed ranking as one difference for each position, and any other change as it is."""
-    return change.by_position if isinstance(change, Reordering) else [change]
 
 
 def _change_data(change: RuleChange) -> dict[str, Any]:

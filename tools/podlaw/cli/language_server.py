@@ -124,9 +124,7 @@ class RuleServer:
 
     def _on_save(self, params: types.DidSaveTextDocumentParams) -> None:
         path = _to_path(params.text_document.uri)
-        if path is None:
-            return
-        if folder := self._find_folder(path):
+        if path and (folder := self._find_folder(path)):
             self._start_full_check(folder)
 
     def _on_close(self, params: types.DidCloseTextDocumentParams) -> None:
