@@ -97,7 +97,7 @@ class Masking:
         trie = self._root_of(name, has_node=False)
         for step in path:
             if not trie.is_read:
-                trie = self._child(trie, step)
+                trie = self._children(trie).get(step, _NOTHING)
         return trie.is_read
 
     @cached_property
@@ -129,8 +129,8 @@ class Masking:
         if trie.is_read:
             return value
         if isinstance(value, dict):
-            children = ((name, self._child(trie, name)) for name in value)
-            return {name: self._drop_unread(value[name], below) for name, below in children if below is not _NOTHING}
+            below = self._children(trie)
+            return {name: self._drop_unread(inner, below[name]) for name, inner in value.items() if name in below}
         return [self._drop_unread(item, trie) for item in value] if isinstance(value, list) else value
 
     def _root_of(self, name: str, *, has_node: bool) -> _TrieNode:
@@ -146,10 +146,6 @@ class Masking:
                         fields.update(self._expand_field(schema_index, (), declared.type))
             self._inputs[name, has_node] = _TrieNode(frozenset(fields))
         return self._inputs[name, has_node]
-
-    def _child(self, trie: _TrieNode, step: str) -> _TrieNode:
-        """Return the node after one more step."""
-        return self._children(trie).get(step, _NOTHING)
 
     def _children(self, trie: _TrieNode) -> dict[str, _TrieNode]:
         if trie.below is None:

@@ -197,10 +197,8 @@ class FixPlanner:
         """Make the draft of a successful trial that of the plan."""
         self._draft = trial.draft
         plan.draft = replace(trial.draft, watched=frozenset())
-        if not trial.draft.watched:
-            plan.after = trial.after
-        else:  # the trial also has the variants of the edited charts
-            plan.after = self._evaluate(plan.draft)
+        # A trial that watches charts also has their variants.
+        plan.after = self._evaluate(plan.draft) if trial.draft.watched else trial.after
 
     def _list_changes(self, plan: Plan) -> list[Changed]:
         """Return the rejected objects that a plan rewrites."""

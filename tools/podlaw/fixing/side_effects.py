@@ -87,14 +87,11 @@ def _changes_as_advised(owner: ObjectKey, before: Run, after: Run) -> bool:
     return bool(changed) and changed <= advised
 
 
-def _rewritten_amounts(old: Answer, new: Answer) -> Iterator[str]:
-    """Yield the paths of the amounts that are written differently in two versions of an object."""
+def _rewritten_amounts(old: Answer, new: Answer) -> set[str]:
+    """Return the paths of the amounts that are written differently in two versions of an object."""
     paths = {change.path for change in changes_of(old)}
     paths.update(amounts_by_path(old.verdict), amounts_by_path(new.verdict))
-
-    for path in paths:
-        if written_value(old, path) != written_value(new, path):
-            yield path
+    return {path for path in paths if written_value(old, path) != written_value(new, path)}
 
 
 def written_change(effect: RunDifference, before: Run, after: Run) -> FieldChange | None:

@@ -12,6 +12,7 @@ MEMORIES: Final = ("history", "conditionsSeen", "observationsSeen")
 
 _CYCLE_INPUTS: Final = ("at", "summary", "summaryAfterReclaim")
 _THRESHOLD_FIELDS: Final = ("signal", "kind", "gracePeriod", "value", "minReclaim")
+_EVICTION_LISTS: Final = {"pod": "pods", "message": "messages", "gracePeriodSeconds": "gracePeriodSeconds"}
 
 _FLOAT32_DIGITS: Final = 9
 """So many significant digits identify any 32-bit float."""
@@ -59,16 +60,11 @@ def outcomes(evictions: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, list
     """Return the possible pods, messages and grace periods of evictions by signal, without duplicates."""
     by_signal: dict[str, dict[str, list[Any]]] = {}
     for eviction in evictions:
-        possible = by_signal.setdefault(eviction["signal"], {"pods": [], "messages": [], "gracePeriodSeconds": []})
-        _append_once(possible["pods"], eviction["pod"])
-        _append_once(possible["messages"], eviction["message"])
-        _append_once(possible["gracePeriodSeconds"], eviction["gracePeriodSeconds"])
+        possible = by_signal.setdefault(eviction["signal"], {name: [] for name in _EVICTION_LISTS.values()})
+        for field, name in _EVICTION_LISTS.items():
+            if eviction[field] not in possible[name]:
+                possible[name].append(eviction[field])
     return by_signal
-
-
-def _append_once(values: list[Any], value: Any) -> None:
-    if value not in values:
-        values.append(value)
 
 
 def thresholds_of(thresholds: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
