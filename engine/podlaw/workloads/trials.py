@@ -1,14 +1,16 @@
 """Evaluates objects of one unit under *constraints*, LimitRanges and quotas, that replace their own.
 
-Such a *trial* sees only the objects and constraints that it is given, and puts them all into one namespace. Many
-namespaces have constraints that differ only in their names, so a trial that has passed is not repeated for equal ones.
+Suppose that a *unit*, such as a chart, has a Deployment of three replicas, which may go to ``shop``. A *trial* puts it
+into one namespace with only the constraints of ``shop``. Its Pod passes *alone* if they admit it. The *consumers*, here
+three Pods and maybe a Service, pass *together* if the quotas have room for all of them.
+
+Many namespaces have constraints that differ only in their names. A trial that has passed is not repeated for those.
 """
 
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
-from functools import cache
 from itertools import chain
-from typing import Final
+from typing import Final, NamedTuple
 
 from podlaw.analysis.orders import RANDOM_ORDER
 from podlaw.manifests.json_path import fields_at
@@ -27,18 +29,30 @@ from podlaw.workloads.single_objects import single_answers
 _EMPTY_POD: Final = {"metadata": {"name": "empty"}, "spec": {"containers": [{"name": "empty", "image": "empty"}]}}
 
 
+type ConstraintsKey = tuple[str, ...]
+"""The spec and usage of each constraint, as text."""
+
+
+class DefaultAmounts(NamedTuple):
+    """The resources and amounts that LimitRanges give a Pod that sets none."""
+
+    requests: frozenset[tuple[str, str]]
+    limits: frozenset[tuple[str, str]]
+
+
+type KnownDefaults = dict[tuple[str, ConstraintsKey], DefaultAmounts | None]
+"""The results of :meth:`Trials.find_defaults` by Kubernetes version and LimitRanges. Several units can share them."""
+
+
 class Trials:
     """Runs the trials of one unit, for one Kubernetes version."""
 
-    def __init__(self, unit: Documents, kubernetes: str, ask: Ask, defaults: dict[Hashable, Hashable]) -> None:
-        """Several units can share ``defaults``, which keeps the results of :meth:`find_defaults`."""
+    def __init__(self, unit: Documents, kubernetes: str, ask: Ask, defaults: KnownDefaults) -> None:
         self.unit = unit
-        self.find_shortage = cache(self._find_shortage)
-        """Each workload of a doubt asks the same. The arguments must be tuples."""
         self._kubernetes = kubernetes
         self._ask = ask
         self._defaults = defaults
-        self._passed_alone: set[Hashable] = set()
+        self._passed_alone: set[tuple[str, ConstraintsKey]] = set()
         self._passed_together: set[Hashable] = set()
         self._nodes = unit.state.list_nodes()
 
@@ -46,7 +60,7 @@ class Trials:
         """Return the answer about one Pod or claim."""
         return next(self._evaluate(self._isolate(subject.namespace, [subject], constraints)))
 
-    def find_defaults(self, namespace: str, constraints: Iterable[Subject]) -> Hashable | None:
+    def find_defaults(self, namespace: str, constraints: Iterable[Subject]) -> DefaultAmounts | None:
         """Return the amounts that LimitRanges give an empty Pod; None if their order decides, or they reject it."""
         ranges = [constraint for constraint in constraints if constraint.kind == LIMIT_RANGE]
         key = self._kubernetes, _key_without_names(ranges)
@@ -66,35 +80,40 @@ class Trials:
         key = _key_alone(subject, constraints)
         if key in self._passed_alone:
             return None
-        trial = self.admit(subject, constraints)
-        in_other_order = (item for item in trial.findings if item.explanation.more.get(CAUSE) == RANDOM_ORDER.finding)
-        if rejection := next(chain(trial.refusals, in_other_order), None):
+        answer = self.admit(subject, constraints)
+        in_other_order = (item for item in answer.findings if item.explanation.more.get(CAUSE) == RANDOM_ORDER.finding)
+        if rejection := next(chain(answer.refusals, in_other_order), None):
             return labelled(rejection)
         self._passed_alone.add(key)
         return None
 
     def find_occupied(self, constraints: Iterable[Subject]) -> str | None:
-        """Return the namespace of a quota, if running Pods are known to use it."""
+        """Return the namespace of a quota that is *occupied*: the input has running Pods that use it."""
         namespaces = (constraint.namespace for constraint in constraints if constraint.kind == QUOTA)
         return next(filter(self.unit.state.used_by_replacements.get, namespaces), None)
 
-    def _find_shortage(self, namespace: str, users: Sequence[Subject], constraints: Sequence[Subject]) -> str | None:
-        """Return how the quotas lack room for all objects that use them. Also note which of these pass alone."""
-        unused = [reset_usage(constraint) for constraint in constraints]  # their usage may include the users
-        occupied = self.find_occupied(constraints)
-        key = tuple(map(_demand_key, users)), _key_without_names(unused), occupied
+    def find_shortage(self, namespace: str, consumers: Sequence[Subject], constraints: Sequence[Subject]) -> str | None:
+        """Return how the quotas lack room for all consumers together."""
+        without_usage = list(map(reset_usage, constraints))  # the reported usage may include the consumers
+        occupied_namespace = self.find_occupied(constraints)
+        key = tuple(map(_demand_key, consumers)), _key_without_names(without_usage), occupied_namespace
         if key in self._passed_together:
             return None
-        trial = self._isolate(occupied or namespace, users, unused)
-        if occupied:
+
+        trial = self._isolate(occupied_namespace or namespace, consumers, without_usage)
+        if occupied_namespace:  # its running Pods still take room. What they need is listed under that namespace.
             trial.state.used_by_replacements = self.unit.state.used_by_replacements
         alone = list(self._evaluate(trial))
-        admitted = (answer.subject for answer in alone if not answer.refused and not answer.why_not_checked)
-        self._passed_alone.update(_key_alone(subject, unused) for subject in admitted)
+        self._remember_admitted(alone, without_usage)
         shortage = _describe_lack_of_room(alone, list(with_namespaces(alone, trial, self._ask)))
         if shortage is None:
             self._passed_together.add(key)
         return shortage
+
+    def _remember_admitted(self, answers: Iterable[Answer], constraints: Sequence[Subject]) -> None:
+        """Spare :meth:`find_rejection` the trials of the objects that have passed alone."""
+        admitted = (answer.subject for answer in answers if not answer.refused and not answer.why_not_checked)
+        self._passed_alone.update(_key_alone(subject, constraints) for subject in admitted)
 
     def admits_all(self, namespace: str, objects: Iterable[Subject], constraints: Sequence[Subject]) -> bool:
         """Whether constraints certainly admit each object, and have room for all."""
@@ -105,8 +124,9 @@ class Trials:
             if alone[-1].verdict is None or alone[-1].refused:
                 return False
         together = list(with_namespaces(alone, trial, self._ask)) if trial.state.quotas else alone
-        has_new_doubt = any(after.reason != before.reason for before, after in zip(alone, together, strict=False))
-        return not has_new_doubt and _describe_lack_of_room(alone, together) is None
+        # An answer gets a new reason if the check of the namespace leaves it "not checked".
+        has_new_reason = any(after.reason != before.reason for before, after in zip(alone, together, strict=False))
+        return not has_new_reason and _describe_lack_of_room(alone, together) is None
 
     def _evaluate(self, trial: Documents, *, advice: bool = False) -> Iterator[Answer]:
         return single_answers(trial, pb.EvaluateRequest(kubernetes=self._kubernetes, advice=advice), self._ask)
@@ -128,27 +148,27 @@ def read_usage(constraint: Subject) -> dict[str, object]:
     return {name: amount for name, amount in fields_at(constraint.value, "status", "used").items() if amount != "0"}
 
 
-def _key_alone(subject: Subject, constraints: Iterable[Subject]) -> Hashable:
+def _key_alone(subject: Subject, constraints: Iterable[Subject]) -> tuple[str, ConstraintsKey]:
     return str(subject.value), _key_without_names(constraints)
 
 
-def _key_without_names(constraints: Iterable[Subject]) -> Hashable:
+def _key_without_names(constraints: Iterable[Subject]) -> ConstraintsKey:
     return tuple(str((constraint.value.get("spec"), read_usage(constraint))) for constraint in constraints)
 
 
-def _demand_key(user: Subject) -> Hashable:
+def _demand_key(consumer: Subject) -> Hashable:
     """Return what the need of an object for quota depends on. An autoscaler finds its workload by kind and name."""
-    kind, _namespace, name = user.object_key
-    replicas = (user.owner.wanted, user.owner.missing) if user.owner else None
-    return kind, name, str(user.value.get("spec")), replicas, user.may_exist
+    kind, _namespace, name = consumer.object_key
+    replicas = (consumer.owner.wanted, consumer.owner.missing) if consumer.owner else None
+    return kind, name, str(consumer.value.get("spec")), replicas, consumer.may_exist
 
 
-def _read_certain_amounts(answer: Answer) -> Hashable | None:
+def _read_certain_amounts(answer: Answer) -> DefaultAmounts | None:
     depends_on_order = any(finding.name in (ORDER_OF_DEFAULTS, RANDOM_ORDER.finding) for finding in answer.findings)
     if answer.verdict is None or answer.refused or depends_on_order:
         return None
     conclusions = answer.verdict.conclusions
-    return frozenset(conclusions.pod_requests.items()), frozenset(conclusions.pod_limits.items())
+    return DefaultAmounts(frozenset(conclusions.pod_requests.items()), frozenset(conclusions.pod_limits.items()))
 
 
 def _describe_lack_of_room(alone: Sequence[Answer], together: Sequence[Answer]) -> str | None:
