@@ -13,7 +13,7 @@ from operator import is_
 from typing import Any
 
 from podlaw.engine.errors import Place
-from podlaw.engine.loading.declarations import FACTS
+from podlaw.engine.loading.declarations import FACTS, read_declared_schema
 from podlaw.engine.loading.parsed_files import Files, ParsedFile
 from podlaw.engine.loading.shadowing import Shadows
 from podlaw.engine.syntax.effects import Choose, Conclude, NewFact, Rank
@@ -156,12 +156,12 @@ def with_present_names(base: Files, folder: Files) -> Files:
 
     A kind that the folder declares with ``about`` is the folder's own, and keeps its name.
     """
-    described = {name for name, kind in _read_kinds(folder).items() if kind.get("about") is not None}
+    schema = read_declared_schema(folder[FACTS].node if FACTS in folder else None)
     new_names = {}
-    for name, kind in _read_kinds(base).items():
-        for former in kind.texts_at("former names"):
-            if former not in described:
-                new_names[former] = name
+    for name, kind in as_mapping(base[FACTS].node).mapping_at("kinds").entries:
+        for former in as_mapping(kind).texts_at("former names"):
+            if former not in schema.kinds_with_about:
+                new_names[former] = name.value
     if not new_names:
         return dict(folder)
 
@@ -172,11 +172,6 @@ def with_present_names(base: Files, folder: Files) -> Files:
         else:
             files[path] = replace(file, rule_set=rewritten(file.rule_set, partial(_rename_kinds, new_names)))
     return files
-
-
-def _read_kinds(files: Files) -> dict[str, Mapping]:
-    facts = as_mapping(files[FACTS].node if FACTS in files else None)
-    return {name.value: as_mapping(kind) for name, kind in facts.mapping_at("kinds").entries}
 
 
 def _rename_type(new_names: dict[str, str], words: str) -> str:

@@ -7,6 +7,7 @@ from typing import Any, Final
 from podlaw.engine.errors import FieldViolation
 from podlaw.engine.values.quantity import try_parse
 from podlaw.manifests.json_path import at, fields_at, items_at, text_at
+from podlaw.manifests.objects.names import pod_key
 from podlaw.manifests.problems.missing_constraints import is_incomplete
 from podlaw.manifests.problems.reasons import INVALID
 
@@ -27,14 +28,14 @@ def metrics_inputs(
 
     The keys of ``documents`` are their fields in the request, which errors name.
     """
-    objects = {(POD_METRICS, *_identity(pod)): pod for pod in pods}
-    objects[NODE_METRICS, *_identity(node)] = node
+    objects = {(POD_METRICS, *pod_key(pod)): pod for pod in pods}
+    objects[NODE_METRICS, *pod_key(node)] = node
     measurements = [item for field, document in documents.items() for item in _read_items(document, field, errors)]
 
     # A measurement from before its object was created belongs to an earlier object with the same name.
     newest = {}
     for path, item in sorted(measurements, key=lambda entry: text_at(entry[1], "timestamp")):
-        key = item["kind"], *_identity(item)
+        key = item["kind"], *pod_key(item)
         if key in objects and not _predates(item, objects[key]):
             newest[key] = path, item
 
@@ -50,10 +51,6 @@ def metrics_inputs(
 def _predates(item: Any, subject: Any) -> bool:
     """Whether a measurement is older than its object. Kubernetes writes both times in UTC, so they sort as texts."""
     return "" < text_at(item, "timestamp") < text_at(subject, "metadata", "creationTimestamp")
-
-
-def _identity(value: Any) -> tuple[str, str]:
-    return text_at(value, "metadata", "namespace") or "default", text_at(value, "metadata", "name")
 
 
 def _read_items(value: Any, path: str, errors: list[FieldViolation]) -> Iterator[tuple[str, dict[str, Any]]]:
@@ -99,7 +96,7 @@ def _summarize_pod(item: Any, path: str, errors: list[FieldViolation]) -> list[d
     if not total:
         return []
 
-    namespace, name = _identity(item)
+    namespace, name = pod_key(item)
     reference = {"name": name, "namespace": namespace}
     return [{"podRef": reference, "memory": {"workingSetBytes": total}, "containers": containers}]
 

@@ -36,6 +36,11 @@ def namespace_and_name(value: Any) -> tuple[str, str]:
     return text_at(value, "metadata", "namespace"), text_at(value, "metadata", "name")
 
 
+def pod_key(value: Any) -> tuple[str, str]:
+    """Like :func:`namespace_and_name`, but a missing namespace is "default", as for a Pod on a node."""
+    return text_at(value, "metadata", "namespace") or "default", text_at(value, "metadata", "name")
+
+
 def full_name(value: Any) -> str:
     """Return the name of an object, with its namespace if it has one."""
     return "/".join(part for part in namespace_and_name(value) if part)

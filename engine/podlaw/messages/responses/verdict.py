@@ -139,10 +139,9 @@ def _outcome_message(outcome: OrderResult) -> pb.Outcome:
 
 def _add_objects(message: pb.Verdict, verdict: Verdict, asked_message: pb.EvaluateRequest, wants: Wanted) -> None:
     """Add the objects as the policy changed them, and the JSON Patch."""
-    for name in OBJECTS:
+    for name, (path, _) in OBJECTS.items():
         if not asked_message.HasField(name):
             continue
-        path = OBJECTS[name][0]
         if wants("object"):
             getattr(message, name).CopyFrom(encode_like(getattr(asked_message, name), uncopied(verdict.objects, path)))
         if wants("jsonPatch"):

@@ -11,6 +11,7 @@ from typing import Any
 
 from podlaw.manifests.decoding.decoder import decode, encode
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
+from podlaw.manifests.objects.names import pod_key
 from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject
@@ -22,7 +23,7 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
 from podlaw.workloads.placing.large_nodes import MAX_SINGLY, Residents
 from podlaw.workloads.placing.node_files import NodeManifests, given_node
-from podlaw.workloads.placing.pod_identity import PodKey, PodNames, bound_node, pod_key
+from podlaw.workloads.placing.pod_identity import PodKey, PodNames, bound_node
 from podlaw.workloads.placing.shortcuts import shortcuts_for
 from podlaw.workloads.placing.stored_templates import StoredTemplates
 

@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.json_path import at
+from podlaw.manifests.objects.names import pod_key
 from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.messages.responses.outcome import NOT_CHECKED_ON_NODE
 from podlaw.messages.responses.topics import FindingTopic, topic_of
@@ -41,15 +42,13 @@ class Residents:
         self._pods = {(pod.object.namespace, pod.object.name): pod for pod in report.pods}
         self._answers_by_group: dict[Hashable, pb.PodOnNode] = {}
 
-    def on_node(self, identity: tuple[str, str], ask: Callable[[], pb.PodOnNode], value: Any = None) -> pb.PodOnNode:
-        """Return what happens to the Pod with the manifest ``value``, whose namespace and name are ``identity``.
-
-        ``ask`` evaluates it beside all others, which is slow.
+    def on_node(self, value: Any, ask: Callable[[], pb.PodOnNode]) -> pb.PodOnNode:
+        """Return what happens to the Pod with the manifest ``value``. ``ask`` evaluates it slowly, beside all others.
 
         The report lacks the fit. A Pod and its neighbours add up to the same for each Pod of a node, so the fit does
         not depend on the amounts that it requests, and one answer serves for all similar Pods.
         """
-        reported = self._pods.get(identity)
+        reported = self._pods.get(pod_key(value))
         if reported is None or not reported.qos.qos_class:
             return ask()
 

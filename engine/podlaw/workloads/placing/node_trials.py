@@ -12,6 +12,7 @@ from typing import Any, Final
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import changed
+from podlaw.manifests.objects.names import pod_key
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Subject
 from podlaw.messages.requests.facets import WHOLE_VERDICT
@@ -20,7 +21,7 @@ from podlaw.messages.responses.outcome import not_checked_finding
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
 from podlaw.workloads.placing.known_nodes import KnownNodes, Node, ask_for_report
-from podlaw.workloads.placing.pod_identity import PodNames, pod_key
+from podlaw.workloads.placing.pod_identity import PodNames
 from podlaw.workloads.placing.shortcuts import Shortcuts, shortcuts_for
 
 _ALL_NEW_PODS: Final = {
@@ -82,7 +83,7 @@ class NodeTrials:
         has_statistics = bool(node.state.summary or node.state.metrics)
         if is_template and not has_statistics:
             return ask_rules()  # only statistics can show that a template runs on this node
-        return report.on_node(pod_key(pod.value), ask_rules, pod.value)
+        return report.on_node(pod.value, ask_rules)
 
     def try_after(self, template: Subject, node: Node, *old_pods: Any) -> pb.PodOnNode:
         """Try a template as a new Pod that arrives after some of the node's Pods have gone."""

@@ -11,11 +11,6 @@ PodKey = tuple[str, str]
 """The namespace and name of a Pod."""
 
 
-def pod_key(pod: Any) -> PodKey:
-    """Return the namespace and name in the manifest of a Pod."""
-    return text_at(pod, "metadata", "namespace") or "default", text_at(pod, "metadata", "name")
-
-
 def bound_node(pod: Any) -> str:
     """Return the node that the manifest of a Pod names, "" if it names none."""
     return text_at(pod, "spec", "nodeName")

@@ -11,7 +11,7 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from podlaw.manifests.json_path import at, items_at, text_at
-from podlaw.manifests.objects.names import workload_name
+from podlaw.manifests.objects.names import pod_key, workload_name
 from podlaw.manifests.objects.pod_groups import condition, has_ended, is_active
 from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.units.subjects import POD, ObjectKey, Owner, Subject
@@ -20,7 +20,7 @@ from podlaw.workloads.placing.known_nodes import KnownNodes, Node
 from podlaw.workloads.placing.node_eligibility import may_use, runs_on
 from podlaw.workloads.placing.node_room import to_numbers
 from podlaw.workloads.placing.node_trials import NodeTrials
-from podlaw.workloads.placing.pod_identity import PodKey, bound_node, is_daemon, pod_key
+from podlaw.workloads.placing.pod_identity import PodKey, bound_node, is_daemon
 from podlaw.workloads.placing.template_changes import differs_beyond_admission, is_made_from, is_same_template
 
 

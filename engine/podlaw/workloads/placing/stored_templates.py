@@ -4,8 +4,8 @@ from collections.abc import Iterable
 from typing import Any, Final
 
 from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.objects.names import pod_key
 from podlaw.manifests.units.subjects import Subject
-from podlaw.workloads.placing.pod_identity import pod_key
 
 REVISION_KINDS: Final = {"Deployment": "ReplicaSet", "StatefulSet": "ControllerRevision"}
 """The kind of object in which each kind of workload keeps its templates."""

@@ -6,12 +6,12 @@ StatefulSet waits for a replica that was added, the warning wrongly names the ol
 
 from typing import Final
 
+from podlaw.manifests.objects.names import pod_key
 from podlaw.manifests.units.subjects import Owner
 from podlaw.messages.responses.outcome import has_room
 from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.placing.node_room import TOGETHER, make_room_warning
-from podlaw.workloads.placing.pod_identity import pod_key
 from podlaw.workloads.placing.rolling_update import Ending, RollingUpdate
 from podlaw.workloads.placing.running_replicas import Replica
 from podlaw.workloads.placing.update_strategy import Strategy
