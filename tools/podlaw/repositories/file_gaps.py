@@ -14,7 +14,7 @@ from podlaw.manifests.problems.notices import GAP, UNAPPLIED_PATCH, Notice
 from podlaw.manifests.units.contents import Documents
 from podlaw.repositories.dividing.gaps import note_gap, withdraw_admission
 from podlaw.repositories.dividing.units import UnitReader, Units
-from podlaw.repositories.dividing.unread_objects import Unread, role_of, scan_chart, scan_kustomizations, scan_template
+from podlaw.repositories.dividing.unread_objects import role_of, scan_chart, scan_kustomizations, scan_template
 from podlaw.repositories.inputs.files import Files, real
 from podlaw.repositories.inputs.settings import Settings
 from podlaw.repositories.renderers.charts import with_local_dependencies
@@ -23,6 +23,7 @@ from podlaw.repositories.renderers.rendering import RenderJob
 
 if TYPE_CHECKING:
     from podlaw.repositories.delivery.gap_reach import GapReach
+    from podlaw.repositories.dividing.unread_objects import PossiblyChanged
 
 
 class FileGaps:
@@ -80,14 +81,16 @@ class FileGaps:
         unread = self._assign_namespaces(found, file, job.settings.namespace, notice)
         note_gap(unit, notice, unread, self._settings, file=file, excludable=excludable, clusters=unit.clusters)
 
-    def _assign_namespaces(self, found: Iterable[Unread], file: Path, default: str, notice: Notice) -> list[Unread]:
+    def _assign_namespaces(
+        self, found: Iterable[PossiblyChanged], file: Path, default: str, notice: Notice
+    ) -> list[PossiblyChanged]:
         """Return objects in each namespace that they can be in, and withdraw the admission of what they deploy."""
         if self._settings.has_context_namespace and default == self._planner.namespace:
             default = ""  # kubectl cannot apply a gap, so its context says nothing
         pairs = ((item, name) for item in found for name in self._reach.list_namespaces(item, file))
         reached = self._reach.follow_deployers([item._replace(namespace=name or default) for item, name in pairs])
-        reached.withdraw_admissions(notice.title)
-        return reached.unread
+        reached.withdraw_descendant_admissions(notice.title)
+        return reached.objects
 
     def _note_skipped_patches(self, build: Sequence[Kustomization]) -> None:
         """Note a gap if the first kustomization of a build would change an object that was read from its file."""
@@ -97,7 +100,7 @@ class FileGaps:
         label = self._planner.files.label(overlay.file)
         resources = {file for kustomization in build for file in kustomization.resources}
         scanned = list(scan_kustomizations(build, self._reader))
-        unread: list[Unread] = []
+        unread: list[PossiblyChanged] = []
         for unit in self._units.all:
             included = (subject for subject in unit.subjects if real(subject.file) in resources)
             patched = [subject for subject in included if may_be_changed_by(overlay, subject)]
@@ -112,7 +115,7 @@ class FileGaps:
             note_gap(self._units.plain_unit, notice, unread, self._settings)
 
 
-def note_template(unit: Documents, notice: Notice, unread: Collection[Unread], settings: Settings) -> None:
+def note_template(unit: Documents, notice: Notice, unread: Collection[PossiblyChanged], settings: Settings) -> None:
     """Note the gap of a template, which holds the ``unread`` objects."""
     # The reader has marked its constraints as missing, but without a look at its deployers.
     stale = {missing.reason for missing in unit.missing_constraints if missing.file == notice.file}

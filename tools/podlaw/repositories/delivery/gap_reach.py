@@ -21,18 +21,18 @@ from podlaw.repositories.delivery.target_paths import list_possible_folders
 from podlaw.repositories.deployers.applied_settings import MOVING_SETTINGS
 from podlaw.repositories.deployers.gitops import Content, DeployedFolder
 from podlaw.repositories.dividing.gaps import withdraw_admission
-from podlaw.repositories.dividing.unread_objects import Role, Unread, role_of
+from podlaw.repositories.dividing.unread_objects import PossiblyChanged, Role, role_of
 from podlaw.repositories.inputs.files import is_within, real
 
 
 class Reached(NamedTuple):
     """The objects of a gap, with what the deployers among them lead to."""
 
-    unread: list[Unread]
+    objects: list[PossiblyChanged]
     contents: list[Content]
     """What was read in the folders of those deployers."""
 
-    def withdraw_admissions(self, gap_title: str) -> None:
+    def withdraw_descendant_admissions(self, gap_title: str) -> None:
         """Keep the workloads in those folders from counting as admitted."""
         reason = f"it is deployed through {gap_title}, which is not checked"
         for content in self.contents:
@@ -67,9 +67,9 @@ class GapReach:
             contents += (content for file in files for content in self._deployed.contents.by_path.get(file, ()))
         return contents
 
-    def follow_deployers(self, found: Sequence[Unread]) -> Reached:
+    def follow_deployers(self, found: Sequence[PossiblyChanged]) -> Reached:
         """Follow the deployers among the objects of a gap, and those that they deploy."""
-        unread = [item for item in found if item.deployer is None]
+        objects = [item for item in found if item.deployer is None]
         waiting = [item.deployer for item in found if item.deployer is not None]
         contents: list[Content] = []
         seen: set[Hashable] = set()
@@ -77,7 +77,7 @@ class GapReach:
             deployer = waiting.pop()
             targets = self._list_own_targets(deployer)
             if any(target.path for target in targets):  # without a path, it takes a chart from a registry
-                unread.append(Unread(Role.DEPLOYER, namespace="", file=real(deployer.file)))
+                objects.append(PossiblyChanged(Role.DEPLOYER, namespace="", file=real(deployer.file)))
             for target in targets:
                 new = [content for content in self.list_contents(target) if _key_of(content) not in seen]
                 seen.update(map(_key_of, new))
@@ -85,15 +85,16 @@ class GapReach:
                 waiting += _select(Role.DEPLOYER, new)
 
         # The gap may change where these deployers lead, so their constraints can be in any namespace.
-        unread += (Unread(Role.CONSTRAINT, EVERYWHERE, real(item.file)) for item in _select(Role.CONSTRAINT, contents))
-        return Reached(unread, contents)
+        constraints = _select(Role.CONSTRAINT, contents)
+        objects += (PossiblyChanged(Role.CONSTRAINT, EVERYWHERE, real(item.file)) for item in constraints)
+        return Reached(objects, contents)
 
     def _list_own_targets(self, deployer: Subject) -> list[DeployedFolder]:
         """Return its targets in this checkout, whatever repository it names: the gap may change that too."""
         targets = self._deployed.locator.read_targets(deployer) or self._deployed.locator.guess_targets(deployer)
         return [target for target in targets if target.may_be_own_source or self.list_contents(target)]
 
-    def list_namespaces(self, item: Unread, gap_file: Path) -> set[str]:
+    def list_namespaces(self, item: PossiblyChanged, gap_file: Path) -> set[str]:
         """Return where an object of a gap may be. Unless the gap is a template, the object has a file of its own."""
         is_deployed = any(_certainly_deploys(target, gap_file) for target in self.targets)
         namespaces = set() if is_deployed else {item.namespace}  # without a deployer, it stays where it is written

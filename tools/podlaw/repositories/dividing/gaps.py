@@ -22,7 +22,7 @@ from podlaw.manifests.problems.missing_constraints import EVERYWHERE, MissingCon
 from podlaw.manifests.problems.notices import Gap, ListStyle, Notice, Setting
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMITING, Subject
-from podlaw.repositories.dividing.unread_objects import Role, Unread
+from podlaw.repositories.dividing.unread_objects import PossiblyChanged, Role
 from podlaw.repositories.inputs.files import Files
 from podlaw.repositories.inputs.settings import Settings
 
@@ -30,7 +30,7 @@ from podlaw.repositories.inputs.settings import Settings
 def note_gap(  # noqa: PLR0913 - what only some gaps have is named
     unit: Documents,
     notice: Notice,
-    unread: Collection[Unread],
+    unread: Collection[PossiblyChanged],
     settings: Settings,
     *,
     file: Path | None = None,
@@ -68,7 +68,7 @@ def note_gap(  # noqa: PLR0913 - what only some gaps have is named
         unit.missing_constraints.append(missing)
 
 
-def _list_namespaces(unread: Iterable[Unread], role: Role) -> frozenset[str]:
+def _list_namespaces(unread: Iterable[PossiblyChanged], role: Role) -> frozenset[str]:
     return frozenset(item.namespace or EVERYWHERE for item in unread if item.role is role)
 
 

@@ -29,8 +29,8 @@ class Role(Enum):
     DEPLOYER = auto()
 
 
-class Unread(NamedTuple):
-    """An object that was not read as it is deployed."""
+class PossiblyChanged(NamedTuple):
+    """An object that may be deployed otherwise than podlaw has read it, or that podlaw could not read."""
 
     role: Role
     namespace: str
@@ -47,28 +47,28 @@ def role_of(subject: Subject) -> Role:
     return Role.CONSTRAINT if subject.kind in LIMITING else Role.WORKLOAD
 
 
-def scan_template(file: Path, data: bytes) -> Iterator[Unread]:
+def scan_template(file: Path, data: bytes) -> Iterator[PossiblyChanged]:
     """Yield what a text seems to hold that cannot be decoded."""
     table = shipped_kinds()
     workload_kinds = {name for (_, name), kind in table.by_group.items() if kind.is_workload and kind.is_built_in}
     has_deployer_group = any(group.encode() in data for group in DEPLOYER_GROUPS)
     for kinds, namespace in UnreadableFile(data, table).list_objects(str(file)):
         if kinds & set(LIMITING):
-            yield Unread(Role.CONSTRAINT, namespace, file)
+            yield PossiblyChanged(Role.CONSTRAINT, namespace, file)
         if (kinds & DEPLOYER_KINDS and has_deployer_group) or kinds >= {"HelmRelease", "GitRepository"}:
-            yield Unread(Role.DEPLOYER, namespace, file)
+            yield PossiblyChanged(Role.DEPLOYER, namespace, file)
         elif kinds & {POD, CLAIM, *workload_kinds}:
-            yield Unread(Role.WORKLOAD, namespace, file)
+            yield PossiblyChanged(Role.WORKLOAD, namespace, file)
 
 
-def scan_chart(chart: Path, namespace: str, reader: UnitReader) -> Iterator[Unread]:
+def scan_chart(chart: Path, namespace: str, reader: UnitReader) -> Iterator[PossiblyChanged]:
     """Yield what the templates of a chart and of its subcharts seem to hold. ``namespace`` is that of its release."""
     for file in walk(chart, {*SUFFIXES, ".tpl"}, reader.settings.excludes).files:
         if "templates" in file.relative_to(chart).parts:
             yield from scan_template(file, with_release_namespace(Files.data(file), namespace))
 
 
-def scan_kustomizations(kustomizations: Sequence[Kustomization], reader: UnitReader) -> Iterator[Unread]:
+def scan_kustomizations(kustomizations: Sequence[Kustomization], reader: UnitReader) -> Iterator[PossiblyChanged]:
     """Yield what the local files of a kustomization hold, each in the namespace that Kustomize gives it."""
     may_be_moved = any(kustomization.may_move_objects for kustomization in kustomizations)
     inherited: dict[Path, set[str]] = {}
@@ -84,7 +84,7 @@ def scan_kustomizations(kustomizations: Sequence[Kustomization], reader: UnitRea
                 yield item._replace(namespace=EVERYWHERE if may_be_moved else namespace or item.namespace)
 
 
-def _scan_own_files(kustomization: Kustomization, reader: UnitReader) -> Iterator[Unread]:
+def _scan_own_files(kustomization: Kustomization, reader: UnitReader) -> Iterator[PossiblyChanged]:
     for file in kustomization.resources:
         yield from _scan_file(file, reader)
     for chart in kustomization.charts:
@@ -96,12 +96,12 @@ def _scan_own_files(kustomization: Kustomization, reader: UnitReader) -> Iterato
     # A patch may set the amounts of an object that is remote.
     patches = [f"{patch.target} {patch.text}" for patch in kustomization.patches]
     if any(kind in text for text in patches for kind in LIMITING):
-        yield Unread(Role.CONSTRAINT, "", kustomization.file)
+        yield PossiblyChanged(Role.CONSTRAINT, "", kustomization.file)
     if any(map(_AMOUNTS.search, patches)):
-        yield Unread(Role.WORKLOAD, "", kustomization.file)
+        yield PossiblyChanged(Role.WORKLOAD, "", kustomization.file)
 
 
-def _scan_file(file: Path, reader: UnitReader) -> Iterator[Unread]:
+def _scan_file(file: Path, reader: UnitReader) -> Iterator[PossiblyChanged]:
     data = Files.data(file)
     if not documents_in(data):
         yield from scan_template(file, data)
@@ -111,4 +111,4 @@ def _scan_file(file: Path, reader: UnitReader) -> Iterator[Unread]:
         role = role_of(subject)
         if role is not Role.WORKLOAD or subject in content.subjects:
             namespace = "" if subject.namespace == EVERYWHERE else subject.namespace
-            yield Unread(role, namespace, file, subject if role is Role.DEPLOYER else None)
+            yield PossiblyChanged(role, namespace, file, subject if role is Role.DEPLOYER else None)
