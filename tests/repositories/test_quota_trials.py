@@ -293,3 +293,45 @@ def test_why_counts_the_nodes_of_the_cluster_for_a_new_daemon_set(repository, tm
 def test_a_quota_that_is_too_small_without_its_usage_is_so_for_deployed_manifests_too(repository, pods, closing):
     objects = [deployment(replicas=3), quota({"pods": pods}, used={"pods": "1"})]
     assert f"{closing} is too small" in words(repository({"web.yaml": yaml.safe_dump_all(objects)}))
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize(
+    ("key", "status"),
+    [
+        ("node.cloudprovider.kubernetes.io/uninitialized", 1),
+        ("node.cilium.io/agent-not-ready", 1),
+        ("karpenter.sh/unregistered", 1),
+        ("nvidia.com/gpu", 0),
+    ],
+)
+def test_a_daemon_set_needs_quota_for_a_node_that_is_starting(repository, command, key, status):
+    tainted = node("new") | {"spec": {"taints": [{"key": key, "effect": "NoSchedule"}]}}
+    objects = [daemon_set(), *NODES, tainted, budget({"pods": "3"})]
+    assert repository({"all.yaml": yaml.safe_dump_all(objects)}, command=command).status == status
+
+
+def test_a_daemon_set_that_names_its_node_needs_quota_for_one_pod(verdict):
+    agent = daemon_set()
+    agent["spec"]["template"]["spec"]["nodeName"] = "node-0"
+    assert verdict({}, [agent, *NODES, budget({"pods": "1"})])[0] == 0
+
+
+@pytest.mark.usefixtures("rendered")
+def test_why_counts_the_nodes_of_a_named_file_if_the_cluster_shows_none(repository, tmp_path):
+    files = charts(daemon_set()) | {"nodes.yaml": yaml.safe_dump_all(NODES)}
+    with fake_cluster(tmp_path, namespace(), quota({"pods": "2"})) as cluster:
+        arguments = ["--kubeconfig", str(cluster.kubeconfig), "-f", "nodes.yaml", "-f", "agent"]
+        assert repository(files, *arguments, command="why").status == 1
+
+
+def test_an_object_that_no_quota_counts_is_not_blamed_for_the_order(repository):
+    role = within("", manifest("ClusterRole", "reader", "rbac.authorization.k8s.io/v1"))
+    objects = [deployment(replicas=3), role, *RANGES, budget({"limits.memory": "1Gi"})]
+    assert "give b the same defaults as the others" in words(repository({"web.yaml": yaml.safe_dump_all(objects)}))
+
+
+@pytest.mark.parametrize(("resource", "status"), [("count/networkpolicies.networking.k8s.io", 1), ("secrets", 0)])
+def test_any_kind_without_a_namespace_may_count_in_a_quota(verdict, resource, status):
+    policies = [within("", manifest("NetworkPolicy", name, "networking.k8s.io/v1")) for name in "ab"]
+    assert verdict({}, [deployment(), *policies, budget({resource: "1"})])[0] == status

@@ -11,7 +11,6 @@ from typing import NamedTuple
 
 import msgspec
 
-from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.manifests.problems.undecodable import undecodable
 from podlaw.manifests.units.state import is_in_namespace
@@ -52,13 +51,6 @@ class Member(msgspec.Struct):
     def kind_and_name(self) -> tuple[str, str]:
         """How an autoscaler refers to this object."""
         return self.subject.kind, self.subject.name
-
-    @property
-    def autoscaler_target(self) -> tuple[str, str] | None:
-        """The kind and name of the workload that this object scales; None if it is no autoscaler."""
-        manifest = self.subject.value
-        reference = at(manifest, ("spec", "scaleTargetRef")) or at(manifest, ("spec", "targetRef"))
-        return (text_at(reference, "kind"), text_at(reference, "name")) if reference else None
 
     def add_finding(self, finding: pb.Finding) -> None:
         """Add a finding, and let it name this object instead of a position in the request."""

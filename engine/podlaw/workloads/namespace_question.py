@@ -50,7 +50,7 @@ class NamespaceQuestion(NamedTuple):
         has_manifests = any(member.subject.source and not member.subject.source.is_live for member in self.members)
         if has_manifests and SIGN_OF_VARIABLE in request.SerializeToString():
             request.manifest_variables.SetInParent()
-        if any(member.autoscaler_target for member in self.members):
+        if any(member.subject.autoscaler_target for member in self.members):
             request.ClearField("facets")  # the resized Pods are further conclusions
         return self.ask(request).verdict
 

@@ -62,7 +62,7 @@ class Namespaces:
         """The autoscalers whose workloads are evaluated."""
         for members in self._members.by_namespace.values():
             workloads = {member.kind_and_name for member in members if member.answers}
-            yield from (member.subject for member in members if member.autoscaler_target in workloads)
+            yield from (member.subject for member in members if member.subject.autoscaler_target in workloads)
 
     def check_all(self, recheck: Collection[str] = ()) -> Iterator[Member]:
         """Check each namespace with a ResourceQuota, workload or claim; return the objects with something to report.
@@ -73,7 +73,7 @@ class Namespaces:
         subjects = (answer.subject for answer in self.answers)
         with_workloads_or_claims = {subject.namespace for subject in subjects if subject.owner or subject.kind == CLAIM}
         for name in recheck or self.names:
-            has_autoscaler = any(member.autoscaler_target for member in self._members.by_namespace[name])
+            has_autoscaler = any(member.subject.autoscaler_target for member in self._members.by_namespace[name])
             has_quota = bool(self.unit.state.constraints_in(name, QUOTA))
             if self._has_house_rules or name in with_workloads_or_claims or has_autoscaler or has_quota:
                 self.check(name, validates_templates=not recheck)
@@ -110,11 +110,11 @@ class Namespaces:
             return _without_replicas(members)
         if self.unit.state.constraints_in(namespace, QUOTA):
             return members
-        targets = {member.autoscaler_target for member in members}
+        targets = {member.subject.autoscaler_target for member in members}
         return [
             member
             for member in members
-            if member.answers or member.autoscaler_target or member.kind_and_name in targets
+            if member.answers or member.subject.autoscaler_target or member.kind_and_name in targets
         ]
 
     def _evaluate(self, question: NamespaceQuestion, *, may_retry: bool) -> list[dict[str, str]]:

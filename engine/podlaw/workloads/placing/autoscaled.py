@@ -11,7 +11,6 @@ from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import ClusterState
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion, read_conclusion
-from podlaw.workloads.namespace_members import Member
 from podlaw.workloads.namespace_request import NEEDS, evaluated_template, namespace_object, namespace_request
 from podlaw.workloads.placing.node_room import PODS
 
@@ -23,7 +22,7 @@ class Autoscalers:
         self._ask = ask
         self._by_target: dict[tuple[str, str], list[pb.NamespaceObject]] = defaultdict(list)
         for item in unit.state.objects:
-            if target := Member(item).autoscaler_target:
+            if target := item.autoscaler_target:
                 _kind, name = target  # the rules compare the kinds, and know KEDA's default
                 self._by_target[item.namespace, name].append(namespace_object(item.kind, item.value))
 
