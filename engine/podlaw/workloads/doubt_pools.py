@@ -32,7 +32,7 @@ def _form_pools(trials: Trials, doubts: Iterable[DoubtfulConstraints]) -> Iterab
     pools = defaultdict(list)
     for doubt in doubts:
         is_unknown = not doubt.constraints or any(item.unknown_resources for item in doubt.constraints)
-        if is_unknown or any(map(read_usage, doubt.constraints)) or trials.find_occupied(doubt.constraints):
+        if is_unknown or any(map(read_usage, doubt.constraints)) or trials.find_occupied_namespace(doubt.constraints):
             continue  # the usage of a quota would be lost in a pool
         if defaults := trials.find_defaults(doubt.namespace, doubt.constraints):
             pools[defaults, frozenset(doubt.places), *doubt.quota_users].append(doubt)

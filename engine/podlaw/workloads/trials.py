@@ -44,6 +44,26 @@ type KnownDefaults = dict[tuple[str, ConstraintsKey], DefaultAmounts | None]
 """The results of :meth:`Trials.find_defaults` by Kubernetes version and LimitRanges. Several units can share them."""
 
 
+class _Total(NamedTuple):
+    """What the rules say about all consumers together."""
+
+    pairs: list[tuple[Answer, Answer]]
+    """The answers about each Pod or claim: alone, and together."""
+    others: list[Answer]
+    """The answers about objects without Pods, such as Services."""
+
+    def describe_shortage(self) -> str | None:
+        """Return why the first object that passes alone fails together with the others."""
+        for alone, together in self.pairs:
+            findings = together.refusals or list(filter(is_shortage, together.warnings))
+            if findings and not alone.refused:
+                return findings[0].summary
+        for other in self.others:  # their faults that no quota causes are reported already
+            if exceeded := [refusal for refusal in other.refusals if refusal.name == EXCEEDED_QUOTA]:
+                return f"for {other.subject.kind} {other.subject.name} beside it, {exceeded[0].summary}"
+        return None
+
+
 class Trials:
     """Runs the trials of one unit, for one Kubernetes version."""
 
@@ -76,7 +96,7 @@ class Trials:
         return has_other_orders and self.find_defaults(namespace, ranges) is None
 
     def find_rejection(self, subject: Subject, constraints: Sequence[Subject]) -> str | None:
-        """Return why constraints reject a Pod or claim, in any order."""
+        """Return why constraints reject a Pod or claim, even if they do so only in one order of the LimitRanges."""
         key = _key_alone(subject, constraints)
         if key in self._passed_alone:
             return None
@@ -87,25 +107,27 @@ class Trials:
         self._passed_alone.add(key)
         return None
 
-    def find_occupied(self, constraints: Iterable[Subject]) -> str | None:
+    def find_occupied_namespace(self, constraints: Iterable[Subject]) -> str | None:
         """Return the namespace of a quota that is *occupied*: the input has running Pods that use it."""
+        usage_of_running_pods = self.unit.state.used_by_replacements
         namespaces = (constraint.namespace for constraint in constraints if constraint.kind == QUOTA)
-        return next(filter(self.unit.state.used_by_replacements.get, namespaces), None)
+        return next((namespace for namespace in namespaces if usage_of_running_pods.get(namespace)), None)
 
     def find_shortage(self, namespace: str, consumers: Sequence[Subject], constraints: Sequence[Subject]) -> str | None:
         """Return how the quotas lack room for all consumers together."""
         without_usage = list(map(reset_usage, constraints))  # the reported usage may include the consumers
-        occupied_namespace = self.find_occupied(constraints)
+        occupied_namespace = self.find_occupied_namespace(constraints)
         key = tuple(map(_demand_key, consumers)), _key_without_names(without_usage), occupied_namespace
         if key in self._passed_together:
             return None
 
+        # Running Pods still take room. Their usage is listed under their namespace, so the trial takes place there.
         trial = self._isolate(occupied_namespace or namespace, consumers, without_usage)
-        if occupied_namespace:  # its running Pods still take room. What they need is listed under that namespace.
+        if occupied_namespace:
             trial.state.used_by_replacements = self.unit.state.used_by_replacements
         alone = list(self._evaluate(trial))
         self._remember_admitted(alone, without_usage)
-        shortage = _describe_lack_of_room(alone, list(with_namespaces(alone, trial, self._ask)))
+        shortage = self._add_up(alone, trial).describe_shortage()
         if shortage is None:
             self._passed_together.add(key)
         return shortage
@@ -116,17 +138,22 @@ class Trials:
         self._passed_alone.update(_key_alone(subject, constraints) for subject in admitted)
 
     def admits_all(self, namespace: str, objects: Iterable[Subject], constraints: Sequence[Subject]) -> bool:
-        """Whether constraints certainly admit each object, and have room for all."""
+        """Whether all objects certainly pass, alone and together. It gives no reason, and so can stop early."""
         trial = self._isolate(namespace, objects, map(reset_usage, constraints))
         alone: list[Answer] = []
         for subject in trial.subjects:  # not in batches, so that the first rejection ends the work
             alone += self._evaluate(trial.with_state(trial.state, [subject]))
-            if alone[-1].verdict is None or alone[-1].refused:
+            if alone[-1].verdict is None or alone[-1].refused:  # it is malformed, or rejected
                 return False
-        together = list(with_namespaces(alone, trial, self._ask)) if trial.state.quotas else alone
-        # An answer gets a new reason if the check of the namespace leaves it "not checked".
-        has_new_reason = any(after.reason != before.reason for before, after in zip(alone, together, strict=False))
-        return not has_new_reason and _describe_lack_of_room(alone, together) is None
+        if not trial.state.quotas:
+            return True
+        total = self._add_up(alone, trial)
+        is_newly_unchecked = any(together.reason != alone.reason for alone, together in total.pairs)
+        return not is_newly_unchecked and total.describe_shortage() is None
+
+    def _add_up(self, alone: Sequence[Answer], trial: Documents) -> _Total:
+        together = list(with_namespaces(alone, trial, self._ask))  # first the same objects, and then any others
+        return _Total(pairs=list(zip(alone, together, strict=False)), others=together[len(alone) :])
 
     def _evaluate(self, trial: Documents, *, advice: bool = False) -> Iterator[Answer]:
         return single_answers(trial, pb.EvaluateRequest(kubernetes=self._kubernetes, advice=advice), self._ask)
@@ -169,14 +196,3 @@ def _read_certain_amounts(answer: Answer) -> DefaultAmounts | None:
         return None
     conclusions = answer.verdict.conclusions
     return DefaultAmounts(frozenset(conclusions.pod_requests.items()), frozenset(conclusions.pod_limits.items()))
-
-
-def _describe_lack_of_room(alone: Sequence[Answer], together: Sequence[Answer]) -> str | None:
-    """Return the first failure that only their sum has. In ``together``, objects such as Services follow the Pods."""
-    for before, after in zip(alone, together, strict=False):
-        if not before.refused and (findings := after.refusals or list(filter(is_shortage, after.warnings))):
-            return findings[0].summary
-    for other in together[len(alone) :]:  # their faults that no quota causes are reported already
-        if exceeded := [refusal for refusal in other.refusals if refusal.name == EXCEEDED_QUOTA]:
-            return f"for {other.subject.kind} {other.subject.name} beside it, {exceeded[0].summary}"
-    return None
