@@ -21,11 +21,8 @@ def add_installer_labels(unit: Documents, flux_names: Mapping[Source | None, str
     workloads = {subject.object_key for subject in unit.subjects if subject.owner}
     for position, item in enumerate(unit.state.objects):
         is_unlabelled = item.object_key in workloads and not at(item.value, ("metadata", "labels"))
-        if (
-            is_unlabelled
-            and isinstance(item.value.get("metadata"), dict)
-            and (labels := _find_labels(item, flux_names))
-        ):
+        can_be_labelled = is_unlabelled and isinstance(item.value.get("metadata"), dict)
+        if can_be_labelled and (labels := _find_labels(item, flux_names)):
             unit.state.objects[position] = replace(item, value=changed(item.value, ("metadata", "labels"), labels))
 
 

@@ -45,9 +45,8 @@ def read_sources(given: Iterable[Source], namespace: str = "", settings: Setting
     if settings is not None:
         configured = read_sources(configured_sources(settings), EVERYWHERE)
         reader.documents.errors += configured.errors
-        SharedConstraints(configured, configured.state.objects, (), configured.missing_constraints).apply_to(
-            reader.documents
-        )
+        shared = SharedConstraints(configured, configured.state.objects, (), configured.missing_constraints)
+        shared.apply_to(reader.documents)
         reader.documents.ignored = settings.ignored
         reader.documents.kubernetes = settings.kubernetes
         reader.documents.state.user = settings.user

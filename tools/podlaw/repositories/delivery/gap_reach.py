@@ -60,9 +60,8 @@ class GapReach:
         contents = self._deployed.contents.of_target(target)
         reader = self._deployed.reader
         if not reader.settings.render:
-            kustomizations = reader.planner.discovery.kustomizations.closure(
-                self._deployed.contents.list_target(target)
-            )
+            paths = self._deployed.contents.list_target(target)
+            kustomizations = reader.planner.discovery.kustomizations.closure(paths)
             files = (file for kustomization in kustomizations for file in kustomization.resources)
             contents += (content for file in files for content in self._deployed.contents.by_path.get(file, ()))
         return contents

@@ -37,11 +37,8 @@ class PatchFilter:
     def are_needless(self, overlay: FluxOverlay, folder: Path) -> bool:
         """Whether an overlay has only patches and variables, and none of them matters for its folder."""
         kustomizations = self._list_kustomizations(folder)
-        if (
-            overlay.fields.keys() - {"patches"}
-            or not kustomizations
-            or not all(map(_shows_all_objects, kustomizations))
-        ):
+        has_other_fields = overlay.fields.keys() - {"patches"}
+        if has_other_fields or not kustomizations or not all(map(_shows_all_objects, kustomizations)):
             return False
         names = [""] if overlay.variables.are_all else overlay.variables.values
         if any(self._may_have(folder, "${" + name) for name in names):

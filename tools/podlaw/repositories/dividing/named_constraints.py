@@ -32,19 +32,14 @@ def find_common_files(
     workload_labels = {subject.source.label for subject in workloads if subject.source}
     real_paths = {source.label: real(source.label) for source in layout.plain_sources}
     workload_paths = [real_paths[label] for label in workload_labels if label in real_paths]
-    common_paths = _names_containing_none(names, [*unit_paths, *workload_paths])
+    occupied = {above for path in (*unit_paths, *workload_paths) for above in (path, *path.parents)}
+    common_paths = set(map(real, names)) - occupied
 
     common = {}
     for name, source in layout.plain:
         if not source.is_discovered or real(name) in common_paths or is_within(real_paths[source.label], common_paths):
             common[source.label] = source
     return common
-
-
-def _names_containing_none(names: Iterable[str], paths: Iterable[Path]) -> set[Path]:
-    """Return the named files and folders that have none of the paths at or below them."""
-    containing = {above for path in paths for above in (path, *path.parents)}
-    return set(map(real, names)) - containing
 
 
 def find_kustomized_constraints(
