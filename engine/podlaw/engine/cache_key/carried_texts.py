@@ -273,10 +273,8 @@ def _ignores_spelling(term: Term, operands: list[_Content]) -> bool:
 def _merge(*contents: _Content) -> _Content:
     """Return the content of a value that can be any of several."""
     different = set(contents) - {_Content.NOTHING}
-    if not different:
-        return _Content.NOTHING
-    if len(different) == 1:
-        return different.pop()
+    if len(different) <= 1:
+        return different.pop() if different else _Content.NOTHING
     _require(_Content.KEYS not in different)
     return _Content.MIXED
 
