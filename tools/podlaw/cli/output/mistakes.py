@@ -1,6 +1,7 @@
 """Shows a mistake in a LimitRange or ResourceQuota once, and not again for each object that it affects."""
 
 from collections.abc import Iterator, Sequence
+from typing import Final
 
 from podlaw.cli.output.blocks import and_more
 from podlaw.cli.output.style import Style
@@ -9,6 +10,8 @@ from podlaw.manifests.units.subjects import LIMITING
 from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.workloads.answer import Answer
 from podlaw.workloads.results import causes_of
+
+_CONSTRAINT_INPUTS: Final = ("limitRanges", "resourceQuotas")
 
 
 def error_lines(answers: Sequence[Answer], style: Style) -> Iterator[str]:
@@ -20,35 +23,24 @@ def error_lines(answers: Sequence[Answer], style: Style) -> Iterator[str]:
     affected = []
     for answer in failed:
         new_errors = [error for error in answer.error_texts if error not in shown_limit_errors]
+        paths = {answer.with_place(path, text): path for path, text in answer.main_errors}
         if new_errors:
-            yield from _object_error_lines(answer, new_errors, style)
+            yield from _object_error_lines(answer, new_errors, paths, style)
         else:
             affected.append(answer)
-        shown_limit_errors.update(_errors_in_constraints(answer))
+        shown_limit_errors.update(error for error in paths if paths[error].startswith(_CONSTRAINT_INPUTS))
 
     yield from affected_lines("error", affected, "not checked: correct the LimitRanges or quotas above first", style)
 
 
-def _object_error_lines(answer: Answer, errors: Sequence[str], style: Style) -> Iterator[str]:
-    """Yield the heading of an object, and these errors of it."""
-    paths = _paths_by_error(answer)
+def _object_error_lines(answer: Answer, errors: Sequence[str], paths: dict[str, str], style: Style) -> Iterator[str]:
+    """Yield the heading of an object, and these errors of it. ``paths`` has the field of each error."""
     yield style.heading("error", answer.label, answer.subject.place)
     for error in errors:
         if answer.subject.unchecked and paths[error].endswith(".apiVersion"):
             yield from style.paragraph(f"not checked: {answer.subject.unchecked}", 2)
         else:
             yield from style.paragraph(error, 2)
-
-
-def _errors_in_constraints(answer: Answer) -> Iterator[str]:
-    """Yield the errors of an answer that are in a LimitRange or ResourceQuota."""
-    for error, path in _paths_by_error(answer).items():
-        if path.startswith(("limitRanges", "resourceQuotas")):
-            yield error
-
-
-def _paths_by_error(answer: Answer) -> dict[str, str]:
-    return {answer.with_place(path, text): path for path, text in answer.main_errors}
 
 
 def misnamed_resources(answer: Answer) -> set[str]:

@@ -67,16 +67,11 @@ def _budget_lines(verdict: pb.Verdict, style: Style) -> Iterator[str]:
     yield f"  {style.painted(f'Storage budget {short_size(storage.budget)}', 'bold')}{consequence}"
     terms = ", ".join(f"{term.part} {short_size(term.amount)}" for term in storage.budget_terms if term.is_counted)
     yield from style.paragraph(explain_replaced_budget(storage) or f"from the limits of: {terms}", 4, 2)
-    yield from _use_lines(storage, style, is_counted=True)
-    yield from _use_lines(storage, style, is_counted=False)
 
-
-def _use_lines(storage: pb.LocalStorage, style: Style, *, is_counted: bool) -> Iterator[str]:
-    """Yield the parts of a Pod that count against its budget, or those that do not, grouped by the reason."""
-    by_reason = grouped((use for use in storage.uses if use.is_counted == is_counted), key=lambda use: use.reason)
-
-    verb = "counts" if is_counted else "does not count"
-    for reason, uses in by_reason.items():
+    counted_first = sorted(storage.uses, key=lambda use: not use.is_counted)
+    by_reason = grouped(counted_first, key=lambda use: (use.is_counted, use.reason))
+    for (is_counted, reason), uses in by_reason.items():
+        verb = "counts" if is_counted else "does not count"
         yield from style.paragraph(f"{verb}: {', '.join(use.part for use in uses)} ({reason})", 4, 2)
 
 
