@@ -245,12 +245,11 @@ def _find_lost_facts(
         nested_message = field and message_in(field)
         name = kind, fact.name
         path = ".".join(prefix + fact.path)
+        is_nomination = path == _NOMINATION and fact.name != _SHIPPED_NOMINATION
         if nested_message and element_type.kind:
             yield from _find_lost_facts(schema, element_type.name, nested_message, prefix + fact.path, (*parents, name))
-        elif nested_message or not field:
+        elif nested_message or not field or is_nomination:
             # A message has only some of the fields, so it cannot be read as a whole.
-            yield _LostFact(name, path, parents)
-        elif path == _NOMINATION and fact.name != _SHIPPED_NOMINATION:
             yield _LostFact(name, path, parents)
 
 

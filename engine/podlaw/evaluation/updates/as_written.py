@@ -28,10 +28,7 @@ Evaluate = Callable[[Any], Awaitable[pb.Verdict]]
 
 def amounts_of(pod: Any) -> Amounts:
     """Return the amounts in a Pod."""
-    amounts: dict[Steps, str] = {}
-    for steps, container in _containers(pod):
-        amounts.update(_amounts(steps, container))
-    return amounts
+    return {path: text for steps, container in _containers(pod) for path, text in _amounts(steps, container)}
 
 
 def amounts_in(verdict: pb.Verdict) -> Amounts:
@@ -120,11 +117,9 @@ def _resource_key(path: Steps) -> Steps:
 
 
 def _is_same(left: str | None, right: str | None) -> bool:
-    if left == right:
-        return True
     if left is None or right is None:
-        return False
-    return try_parse(left) == try_parse(right)
+        return left is right
+    return left == right or try_parse(left) == try_parse(right)
 
 
 def _containers(pod: Any) -> Iterator[tuple[Steps, Any]]:
