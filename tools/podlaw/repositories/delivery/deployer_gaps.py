@@ -5,7 +5,7 @@ that folder, a *content*, lacks these values, so the real Pods may have other re
 
 1. finds the *possibly changed* objects: those of the target, and the *descendants* that these deploy in turn;
 2. withdraws their admission: the workloads no longer count as admitted, although a rejection still shows;
-3. gives the HelmRelease a notice with these objects, which fails the run if their namespace has a LimitRange.
+3. gives the HelmRelease a notice, which fails the run if the namespace of the target has a LimitRange or quota.
 """
 
 from pathlib import Path
@@ -41,7 +41,7 @@ class DeployerGaps:
         return files
 
     def _withdraw_admissions(self, deployer: Deployer) -> list[PossiblyChanged]:
-        """Take the first two steps for a deployer, and return the objects for its notice."""
+        """Withdraw the admission of all that a deployer may change, and return the objects for its notice."""
         reported: list[PossiblyChanged] = []
         for difference in map(self._differences.compare, deployer.targets):
             if difference.scope is Scope.NOTHING:
@@ -51,7 +51,7 @@ class DeployerGaps:
             with_descendants.withdraw_descendant_admissions(deployer.subject.title)
 
             # No run fails if the target is in another repository, which the user cannot correct.
-            # Nor does it for a deployer on standard input, because the same input may have the objects as deployed.
+            # Nor does it for a deployer on standard input: whoever pipes it in may pipe the rendered objects too.
             if difference.target.may_be_own_source and deployer.subject.file != STANDARD_INPUT:
                 reported += with_descendants.objects
         return reported
@@ -69,13 +69,13 @@ class DeployerGaps:
         return any(not has_other_values(chart.settings, target) for target in targets)
 
     def _add_notice(self, deployer: Deployer, objects: list[PossiblyChanged]) -> None:
-        """Take the third step. The notice replaces an earlier one, so that the deployer is reported once."""
+        """Report a deployer as not checked. This replaces an earlier notice, so that it is reported once."""
         subject, unit = deployer.subject, deployer.content.unit
         if is_helm_release(subject) and not text_at(subject.value, "spec", "targetNamespace"):
             # It installs into its own namespace, which whoever deploys the HelmRelease can change.
             objects = [changed._replace(namespace=EVERYWHERE) for changed in objects]
 
-        # Reading may have left a notice about the deployer. Unlike the new one, it has no gap, and so fails no run.
+        # The old notice only informs. `note_gap` attaches the objects to the new one, so that it can fail the run.
         old = next((notice for notice in unit.unchecked if notice.title == subject.title and notice.gap is None), None)
         text, clusters = self._describe_gap(deployer, old)
         new = Notice(subject.title, text, subject.file, subject.line, name=UNAPPLIED_PATCH, identity=subject.identity)
