@@ -271,7 +271,9 @@ def test_a_service_does_not_count_twice_if_its_copy_names_no_namespace(verdict):
     assert verdict({}, objects) == (0, "admitted")
 
 
-@pytest.mark.parametrize(("tolerations", "status"), [([], 0), ([{"operator": "Exists"}], 1)])
+@pytest.mark.parametrize(
+    ("tolerations", "status"), [([], 0), ([{"operator": "Exists"}], 1), ([{"key": "${KEY}", "operator": "Exists"}], 1)]
+)
 def test_a_daemon_set_needs_no_quota_for_a_node_that_is_reserved_for_others(verdict, tolerations, status):
     agent, reserved = daemon_set(), node("control")
     agent["spec"]["template"]["spec"]["tolerations"] = tolerations
@@ -302,6 +304,8 @@ def test_a_quota_that_is_too_small_without_its_usage_is_so_for_deployed_manifest
         ("node.cloudprovider.kubernetes.io/uninitialized", 1),
         ("node.cilium.io/agent-not-ready", 1),
         ("karpenter.sh/unregistered", 1),
+        ("readiness.k8s.io/NetworkReady", 1),
+        ("ignore-taint.cluster-autoscaler.kubernetes.io/boot", 1),
         ("nvidia.com/gpu", 0),
     ],
 )
@@ -325,9 +329,14 @@ def test_why_counts_the_nodes_of_a_named_file_if_the_cluster_shows_none(reposito
         assert repository(files, *arguments, command="why").status == 1
 
 
-def test_an_object_that_no_quota_counts_is_not_blamed_for_the_order(repository):
-    role = within("", manifest("ClusterRole", "reader", "rbac.authorization.k8s.io/v1"))
-    objects = [deployment(replicas=3), role, *RANGES, budget({"limits.memory": "1Gi"})]
+@pytest.mark.parametrize(
+    "other",
+    [manifest("Role", "reader", "rbac.authorization.k8s.io/v1"), autoscaler("scaler", 3, target="other")],
+    ids=["a Role", "the autoscaler of another workload"],
+)
+def test_an_object_that_takes_no_quota_is_not_blamed_for_the_order(repository, other):
+    hard = {"limits.memory": "1Gi", "replicationcontrollers": "1"}
+    objects = [deployment(replicas=3), within("", other), *RANGES, budget(hard)]
     assert "give b the same defaults as the others" in words(repository({"web.yaml": yaml.safe_dump_all(objects)}))
 
 
