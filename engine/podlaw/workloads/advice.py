@@ -45,17 +45,12 @@ def _edits_limit_range_file(step: pb.AlternativeStep) -> bool:
     return is_in_limit_range and bool(step.place.file)
 
 
-def _find_largest(steps: Iterable[pb.AlternativeStep]) -> dict[FieldKey, pb.AlternativeStep]:
-    """Return the step with the largest amount for each field; among equals, the last."""
-    smallest_first = sorted(steps, key=lambda step: size_of(step.after))
-    return {field_key(step): step for step in smallest_first}
-
-
 def settle_advice(answers: Sequence[Answer]) -> None:
     """Add places to the findings, and let each alternative name the largest amount that any object needs."""
     add_places(answers)
     findings = [finding for answer in answers for finding in answer.findings if limit_steps([finding])]
-    largest = _find_largest(limit_steps(findings))
+    smallest_first = sorted(limit_steps(findings), key=lambda step: size_of(step.after))
+    largest = {field_key(step): step for step in smallest_first}  # among equals, the last
 
     def text(step: pb.AlternativeStep) -> str:
         if not _edits_limit_range_file(step):

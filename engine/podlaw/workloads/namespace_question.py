@@ -16,7 +16,7 @@ from podlaw.manifests.units.state import ClusterState
 from podlaw.manifests.units.subjects import LIMITING, POD, Subject
 from podlaw.messages.requests.request_builder import request_for
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
+from podlaw.workloads.answer import Ask, RefusedQuestion
 from podlaw.workloads.namespace_members import Member
 from podlaw.workloads.namespace_request import evaluated_template, namespace_object, namespace_request
 from podlaw.workloads.placing.node_eligibility import count_daemon_nodes
@@ -88,7 +88,8 @@ class NamespaceQuestion(NamedTuple):
             if self.nodes:  # if it can use none of them, the one that it is meant for is missing from the input
                 manifest = changed(manifest, (OWN_NOTES, "nodes"), count_daemon_nodes(daemon.value, self.nodes) or 1)
         sent = namespace_object(member.subject.kind, manifest, templates)
-        sent.unknown_usage = any(self._has_unknown_usage(answer) for answer in member.answers)
+        users = (answer for answer in member.answers if answer.subject.kind not in LIMITING)
+        sent.unknown_usage = any(user.verdict is None or self.state.has_unknown_usage(user.subject) for user in users)
 
         if previous := self.state.previous.get(member.subject.object_key):
             sent.stored.CopyFrom(namespace_object(member.subject.kind, previous.value))
@@ -97,11 +98,6 @@ class NamespaceQuestion(NamedTuple):
                 if verdict is not None:
                     sent.stored.templates.append(evaluated_template(subject, verdict))
         return sent
-
-    def _has_unknown_usage(self, answer: Answer) -> bool:
-        if answer.subject.kind in LIMITING:
-            return False
-        return answer.verdict is None or self.state.has_unknown_usage(answer.subject)
 
     def _with_unknown_usage(self, objects: Sequence[pb.NamespaceObject]) -> list[pb.NamespaceObject]:
         """Mark each object that uses an unknown amount of quota. If it is not being sent, add a stand-in for it."""

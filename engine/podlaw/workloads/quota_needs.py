@@ -110,11 +110,8 @@ def without_idle_copies(namespaces: Sequence[NamespaceNeeds]) -> Iterator[Namesp
 def _provide_quotas(existing: dict[str, Subject], namespace: str, needs: list[QuotaNeed]) -> list[Subject]:
     """Return ResourceQuotas that meet the needs: the existing ones with higher limits, or else a new one."""
     quotas = existing or {_WHOLE_NAMESPACE: Subject(QUOTA, {"metadata": {"name": NEW_NAME}}, "", namespace)}
-    raised = []
-    for name, quota in quotas.items():
-        own_needs = [need for need in needs if need["quota"] == name]
-        raised.append(replace(quota, value=_raise_quota(quota, namespace, own_needs)))
-    return raised
+    by_quota = grouped(needs, key=lambda need: need["quota"])
+    return [replace(quota, value=_raise_quota(quota, namespace, by_quota[name])) for name, quota in quotas.items()]
 
 
 def _raise_quota(quota: Subject, namespace: str, needs: list[QuotaNeed]) -> dict[str, Any]:

@@ -167,11 +167,6 @@ def _warn_of_new_shortages(verdict: pb.Verdict, members: Sequence[Member], pods:
             continue
         member = members[path.position]
         asks_for_quota = bool(finding.explanation.at_least)
-        if asks_for_quota and not _is_known(finding, member):
+        if asks_for_quota and identity_of(finding) not in map(identity_of, member.findings):
             resize = not_warned.pop(path.position)
             member.add_finding(resize.warn_of_shortage(finding))
-
-
-def _is_known(finding: pb.Finding, member: Member) -> bool:
-    """Whether an object already has a finding of this name about the same key of a quota."""
-    return identity_of(finding) in map(identity_of, member.findings)
