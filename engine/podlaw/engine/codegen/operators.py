@@ -32,7 +32,6 @@ ARITHMETIC = {
     ("+", QUANTITIES): "add_maps({0}, {1})",
 }
 """The form for each operator and type of the result, where Python's own operator differs from Kubernetes'."""
-PYTHON_COMPARISONS = {"=": "==", "!=": "!=", "in": "in"}
 
 _MAX_ADDED_TEXTS = 3
 """Up to this many texts, `+` is faster than `join`."""
@@ -81,11 +80,10 @@ def format_otherwise(code: CodeGenerator, term: Term) -> str:
 
 def format_comparison(code: CodeGenerator, term: Term) -> str:
     """Return the code of `a > b`, `a in b` and the like."""
-    written_operator = term.data
-    operator = PYTHON_COMPARISONS.get(written_operator, written_operator)
+    operator = "==" if term.data == "=" else term.data
     left, right = term.parts
     if left.type.kind:
-        operator = {"=": "is", "!=": "is not"}.get(written_operator, operator)
+        operator = {"=": "is", "!=": "is not"}.get(term.data, operator)
     elif shortcut := _compare_with_constant(code, left, operator, right):
         return shortcut
     if left.type == right.type == QUANTITY:

@@ -7,9 +7,7 @@ from functools import cached_property, partial
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.checker.rules import RuleChecker
 from podlaw.engine.errors import Place
-from podlaw.engine.loading.gained_fields import (
-    with_added_fields,
-)
+from podlaw.engine.loading.gained_fields import with_added_fields
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.qualifying import rewritten
 from podlaw.engine.paths.finder import Findings, PathFinder, rewrite_node

@@ -29,10 +29,8 @@ def read_listed_source(reader: Reader, node: Sequence, variables: Collection[str
             reader.problems.append(problem)
             return placeholder_for(problem)
 
-    texts = tuple(Tree("text", item.value, (), item.place, written=_quote(item.value)) for item in items)
+    texts = tuple(
+        Tree("text", item.value, (), item.place, written=json.dumps(item.value, ensure_ascii=False)) for item in items
+    )
     written = f"[{', '.join(text.written for text in texts)}]"
     return Tree("list", "[]", texts, node.place, written=written, depth=2)
-
-
-def _quote(text: str) -> str:
-    return json.dumps(text, ensure_ascii=False)
