@@ -51,18 +51,16 @@ def _rank(word: Word, query: str) -> int:
 
 def _collect_public_words(tree: PolicyTree) -> dict[str, list[Word]]:
     """Return the words of the main policy under "", and for each subpolicy those that the main policy lacks."""
-    main_words = [word for word in _list_words(tree) if not word.internal_to]
+    main_words = list(_list_words(tree))
     main_signatures = {word.signature for word in main_words}
     words = {"": main_words}
     for name, subpolicy in public_subpolicies(tree).items():
-        words[name] = [
-            word for word in _list_words(subpolicy) if not word.internal_to and word.signature not in main_signatures
-        ]
+        words[name] = [word for word in _list_words(subpolicy) if word.signature not in main_signatures]
     return words
 
 
 def _list_words(tree: PolicyTree) -> Iterator[Word]:
-    """Yield each word once. A member of a kind is named with that kind, such as ``Container.limits``."""
+    """Yield each public word once. A member of a kind is named with that kind, such as ``Container.limits``."""
     vocabulary = Vocabulary(tree)
     kinds = public_kinds(tree)
     member_places = set()
@@ -71,11 +69,11 @@ def _list_words(tree: PolicyTree) -> Iterator[Word]:
             if word.place is None:
                 continue  # every kind has `path` and `position`
             member_places.add(word.place)
-            if kind in kinds:
+            if kind in kinds and not word.internal_to:
                 yield replace(word, name=f"{unqualified(kind)}.{unqualified(word.name)}")
 
     kind_words = [word for word in vocabulary.kinds() if word.name in kinds]
     for word in (*vocabulary.names(), *kind_words):
         is_member = word.role is Role.DEFINITION and word.place in member_places
-        if not is_member:
+        if not is_member and not word.internal_to:
             yield replace(word, name=unqualified(word.name))

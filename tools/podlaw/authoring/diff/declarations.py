@@ -19,6 +19,7 @@ from podlaw.engine.syntax.expression_tree import Tree, list_fields
 from podlaw.engine.syntax.facts import Field
 from podlaw.engine.syntax.rule_tree import Case, Definition, Rule, RuleSet, Source, definitions_in
 from podlaw.engine.syntax.tables import Table
+from podlaw.engine.values.grouping import grouped
 from podlaw.engine.values.own_names import is_generated
 from podlaw.engine.values.records import Record
 
@@ -53,16 +54,12 @@ def list_declarations(tree: PolicyTree) -> Iterator[Declaration]:
     yield from _list_fields(tree)
 
 
-def _merge_versions(versions: Iterable[Declaration]) -> Iterable[Declaration]:
+def _merge_versions(declarations: Iterable[Declaration]) -> Iterator[Declaration]:
     """Join the declarations that have the same name. The first one gives the place."""
-    merged: dict[str, Declaration] = {}
-    for version in versions:
-        if earlier := merged.get(version.name):
-            lines = earlier.lines + version.lines
-            merged[version.name] = replace(earlier, lines=lines, content=earlier.content + version.content)
-        else:
-            merged[version.name] = version
-    return merged.values()
+    for versions in grouped(declarations, key=lambda declaration: declaration.name).values():
+        lines = tuple(line for version in versions for line in version.lines)
+        content = tuple(part for version in versions for part in version.content)
+        yield replace(versions[0], lines=lines, content=content)
 
 
 def _list_stages(tree: PolicyTree) -> Iterator[Declaration]:

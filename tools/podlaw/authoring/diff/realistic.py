@@ -44,9 +44,8 @@ def _scale_up(request: Request, resources: set[str], unit: str) -> Iterator[Requ
 
     A scale is used only if it gives whole numbers, and leaves fewer unrealistic amounts.
     """
-    small = {
-        steps: amount for steps, amount in _find_amounts(request, resources).items() if amount <= _LARGEST_TO_SCALE
-    }
+    amounts = _find_amounts(request, resources)
+    small = {steps: amount for steps, amount in amounts.items() if amount <= _LARGEST_TO_SCALE}
     for factor, suffix in _SCALES[unit]:
         numbers = {steps: amount.exact * factor for steps, amount in small.items()}
         if all(number == int(number) for number in numbers.values()):

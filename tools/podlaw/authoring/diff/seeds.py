@@ -64,15 +64,10 @@ def transplant_elements(space: SearchSpace, seeds: Sequence[Request]) -> Iterato
     """Yield each request with an element of another in a similar list: its container as init container, say."""
     for source, target in _find_similar_lists(space):
         for donor, seed in product(seeds, seeds):
-            element = _first_element(donor, source)
+            element = at(donor.inputs, (*source, 0))
             if isinstance(element, dict):
                 own_fields = _without_base_fields(space, element, (*source, _FIRST))
                 yield changed(seed, (*target, _FIRST), own_fields, space.bases)
-
-
-def _first_element(request: Request, list_path: Steps) -> Any:
-    """Return the first element of a list; None if it has none, or if it is inside another list."""
-    return at(request.inputs, (*list_path, 0))
 
 
 def _without_base_fields(space: SearchSpace, element: dict[str, Any], path: Steps) -> dict[str, Any]:
@@ -122,6 +117,6 @@ def _repeat_first_elements(space: SearchSpace, seed: Request, length: int) -> It
         if path[-2:] != (_FIRST, "name"):
             continue
         list_path = path[:-2]
-        if element := _first_element(seed, list_path):
+        if element := at(seed.inputs, (*list_path, 0)):  # None for a list inside another list
             copies = [copy.deepcopy(element) | {"name": f"{name}-{number}"} for number in range(length)]
             yield changed(seed, list_path, copies, space.bases)

@@ -5,7 +5,6 @@ But they do have a `securityContext`, and can be privileged.
 """
 
 from collections.abc import Iterator
-from typing import Final
 
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.dependencies import DefinitionIndex, words_in
@@ -13,8 +12,6 @@ from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.exceptions import WARN
 from podlaw.engine.syntax.expression_tree import list_nodes
-
-_CONTAINER: Final = "Container"
 
 
 def ephemeral_container_hints(rule: CheckedRule, tree: PolicyTree, own: DefinitionIndex) -> Iterator[Problem]:
@@ -24,7 +21,7 @@ def ephemeral_container_hints(rule: CheckedRule, tree: PolicyTree, own: Definiti
     if not rejects or tree.subfolder or ("Pod", "ephemeralContainers") in rule.reads:
         return
     kinds = tree.fact_schema.kinds
-    first_steps = {kinds[kind].fields[name].path[:1] for kind, name in rule.reads if kind == _CONTAINER}
+    first_steps = {kinds[kind].fields[name].path[:1] for kind, name in rule.reads if kind == "Container"}
     if ("securityContext",) not in first_steps or ("resources",) in first_steps:
         return
 

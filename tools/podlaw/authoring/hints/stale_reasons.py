@@ -16,9 +16,8 @@ _COPY: Final = "decidingKey"
 def stale_reason_hints(tree: PolicyTree) -> Iterator[Problem]:
     """Yield a hint at such a copy if a house rule ranks."""
     for subpolicy in (tree, *tree.parts.values()):
-        if not any(
-            case.effect.kind == "rank" for rule in subpolicy.rules() if subpolicy.is_house(rule) for case in rule.cases
-        ):
+        house_rules = filter(subpolicy.is_house, subpolicy.rules())
+        if not any(case.effect.kind == "rank" for rule in house_rules for case in rule.cases):
             continue
         for definition in definitions_in(subpolicy.rule_sets.values()):
             if unqualified(definition.name) == _COPY and "keyBetween" not in words_in(definition):

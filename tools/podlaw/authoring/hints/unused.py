@@ -1,6 +1,6 @@
 """Finds unused declarations: named values, definitions, tables, notes, memories, conclusions and kinds."""
 
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
@@ -18,7 +18,7 @@ _OFFER: Final = "or offer it to other folders with `internal: false`"
 
 def problems(
     fact_schema: FactSchema,
-    rule_sets: Iterable[RuleSet],
+    rule_sets: Sequence[RuleSet],
     supplied: Collection[str] = (),
     is_own: Callable[[str], bool] = lambda _file: True,
 ) -> list[Problem]:
@@ -27,7 +27,6 @@ def problems(
     Only fields, and the definitions and tables that say ``internal: false``, may be declared without being used.
     ``is_own`` selects the files whose problems are returned.
     """
-    rule_sets = list(rule_sets)
     cases = [case for rule_set in rule_sets for rule in rule_set.rules for case in rule.cases]
     names_read = words_in(*rule_sets)
     names_written = {name for case in cases for name in names_left(case.effect)}
@@ -75,7 +74,7 @@ def _check_lets(rule_set: RuleSet) -> Iterator[Problem]:
             yield place.problem(f"nothing uses `{name}`", "use it, or leave it out of `let`")
 
 
-def _check_definitions(fact_schema: FactSchema, rule_sets: list[RuleSet]) -> Iterator[Problem]:
+def _check_definitions(fact_schema: FactSchema, rule_sets: Sequence[RuleSet]) -> Iterator[Problem]:
     definitions = DefinitionIndex(definitions_in(rule_sets))
     roots = fact_schema.definitions_of_fields()
     for rule_set in rule_sets:
@@ -95,7 +94,7 @@ def _check_definitions(fact_schema: FactSchema, rule_sets: list[RuleSet]) -> Ite
         yield versions[0].place.problem(f"no rule uses `{name}`", hint)
 
 
-def _check_tables(rule_sets: list[RuleSet], names_read: set[str]) -> Iterator[Problem]:
+def _check_tables(rule_sets: Sequence[RuleSet], names_read: set[str]) -> Iterator[Problem]:
     tables = [table for rule_set in rule_sets if not rule_set.is_retired for table in rule_set.tables]
     for table in tables:
         if table.name in names_read or table.is_offered:
@@ -139,7 +138,7 @@ def _check_conclusions(fact_schema: FactSchema, names_written: set[str]) -> Iter
             yield conclusion.place.problem(f"no rule draws the conclusion `{name}`", hint)
 
 
-def _check_kinds(fact_schema: FactSchema, rule_sets: list[RuleSet], names_read: set[str]) -> Iterator[Problem]:
+def _check_kinds(fact_schema: FactSchema, rule_sets: Sequence[RuleSet], names_read: set[str]) -> Iterator[Problem]:
     facts = [*fact_schema.inputs.values(), *fact_schema.notes.values(), *fact_schema.conclusions.values()]
     used = names_read | {_get_element_name(fact.type) for fact in facts}
     for kind in fact_schema.kinds.values():
