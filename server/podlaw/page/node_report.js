@@ -1,12 +1,13 @@
 // The report about a node: the answers are in the page itself.
 
-import { byId, counted, h, sentence } from "./dom.js";
+import { counted, h, sentence } from "./dom.js";
 import { evictionOrder, isEvicted, podName, signalChoice } from "./eviction.js";
 import { unpacked } from "./packing.js";
 import { placementOf } from "./placement.js";
 import { storageOf } from "./storage.js";
 
-const { nodeReport, newPods, notes } = await unpacked(byId("data").textContent);
+const find = (name) => document.getElementById(name);
+const { nodeReport, newPods, notes } = await unpacked(find("data").textContent);
 
 function podCard({ title, state = "", problem, status, remarks, onNode }) {
   const isFailure = status > 0;
@@ -43,10 +44,10 @@ const order = h("div", {}, evictionOrder(pods, first));
 const choice = signalChoice(signals, first, (signal) => order.replaceChildren(evictionOrder(pods, signal)));
 const evicted = pods.filter(isEvicted).length;
 const eviction = evicted ? `the kubelet evicts ${evicted} of ` : "";
-byId("summary").textContent = `${name ? `Node ${name}` : "Node"}: ${eviction}${counted(pods.length, "Pod")}`;
-byId("notes").append(...notes.map((text) => h("li", {}, sentence(text))));
-byId("filter").remove();
-byId("objects").append(
+find("summary").textContent = `${name ? `Node ${name}` : "Node"}: ${eviction}${counted(pods.length, "Pod")}`;
+find("notes").append(...notes.map((text) => h("li", {}, sentence(text))));
+find("filter").remove();
+find("objects").append(
   ...newPods.map(newPod).map(podCard),
   h(
     "section",

@@ -1,16 +1,17 @@
 // A report: the answers are in the page itself.
 
 import { notes, ordered, stateOf, STATES } from "./answers.js";
-import { byId, counted, h } from "./dom.js";
+import { counted, h } from "./dom.js";
 import { unpacked } from "./packing.js";
 import { card, offered, viewButtons } from "./views.js";
 
-const report = await unpacked(byId("data").textContent);
+const find = (name) => document.getElementById(name);
+const report = await unpacked(find("data").textContent);
 const objects = ordered(report.objects);
 const chosen = { view: "steps", rules: "hidden", state: "", text: "" };
 const tools = (object) => ({
   file: object.place && h("small", {}, `${object.place.file}:${object.place.line}`), // one without a template has no place
-  memory: () => byId("objects").dataset.node,
+  memory: () => find("objects").dataset.node,
   place: (place) =>
     place &&
     h("span", {}, `${place.file === object.place?.file ? "line " : `${place.file.split("/").at(-1)}:`}${place.line}`),
@@ -21,7 +22,7 @@ function change(key, value) {
   const index = [...find("views").children].indexOf(document.activeElement);
   chosen[key] = value;
   render();
-  byId("views").children[index]?.focus();
+  find("views").children[index]?.focus();
 }
 
 function isShown(object) {
@@ -35,18 +36,18 @@ function isShown(object) {
 
 function render() {
   const shown = objects.filter(isShown);
-  byId("count").textContent = `${counted(shown.length, "object")} shown`;
+  find("count").textContent = `${counted(shown.length, "object")} shown`;
   const found = offered(objects, chosen.view);
-  byId("views").replaceChildren(...viewButtons(found, chosen.rules, change));
-  byId("objects").dataset.rules = chosen.rules;
-  byId("objects").replaceChildren(...shown.map((one) => card(one, found.view, tools(one))));
+  find("views").replaceChildren(...viewButtons(found, chosen.rules, change));
+  find("objects").dataset.rules = chosen.rules;
+  find("objects").replaceChildren(...shown.map((one) => card(one, found.view, tools(one))));
 }
 
 const states = Object.keys(STATES).filter((state) => objects.some((one) => stateOf(one) === state));
 const options = states.map((state) =>
   h("option", { value: state }, `${STATES[state]} (${objects.filter((one) => stateOf(one) === state).length})`),
 );
-byId("filter").append(
+find("filter").append(
   h("label", {}, "Find ", h("input", { type: "search", oninput: ({ target }) => change("text", target.value) })),
   h(
     "label",
@@ -61,6 +62,6 @@ byId("filter").append(
   ),
   h("span", { id: "count", role: "status" }),
 );
-byId("summary").textContent = report.headline;
-byId("notes").append(...notes(report).map((text) => h("li", {}, text)));
+find("summary").textContent = report.headline;
+find("notes").append(...notes(report).map((text) => h("li", {}, text)));
 render();
