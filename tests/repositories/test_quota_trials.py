@@ -344,3 +344,17 @@ def test_an_object_that_takes_no_quota_is_not_blamed_for_the_order(repository, o
 def test_any_kind_without_a_namespace_may_count_in_a_quota(verdict, resource, status):
     policies = [within("", manifest("NetworkPolicy", name, "networking.k8s.io/v1")) for name in "ab"]
     assert verdict({}, [deployment(), *policies, budget({resource: "1"})])[0] == status
+
+
+@pytest.mark.parametrize(("pods", "status"), [("2", 1), ("3", 0)])
+def test_a_scaled_object_without_a_namespace_need_not_name_the_kind_of_its_workload(verdict, pods, status):
+    spec = {"scaleTargetRef": {"name": "web"}, "minReplicaCount": 3}
+    scaler = within("", manifest("ScaledObject", "scaler", "keda.sh/v1alpha1", spec=spec))
+    assert verdict({}, [deployment(), scaler, budget({"pods": pods})])[0] == status
+
+
+@pytest.mark.usefixtures("rendered")
+@pytest.mark.parametrize(("pods", "status"), [("3", 1), ("4", 0)])
+def test_an_autoscaler_without_a_namespace_may_scale_a_chart(verdict, pods, status):
+    objects = [deployment(), within("", autoscaler("scaler", 3, target="api")), budget({"pods": pods})]
+    assert verdict(charts(deployment(name="api")), objects)[0] == status
