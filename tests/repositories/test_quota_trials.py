@@ -247,14 +247,15 @@ def test_the_nodes_of_a_named_file_count_for_a_chart(repository, pods, status):
 )
 @pytest.mark.parametrize(
     ("others", "resource"),
-    [([autoscaler("scaler", 3)], "pods"), ([service("a"), service("b"), service("c")], "services")],
+    [([autoscaler("scaler", 3)], "pods"), ([service("a"), service("b")], "services")],
     ids=["an autoscaler", "Services"],
 )
 @pytest.mark.parametrize(("hard", "status"), [("2", 1), ("3", 0)])
 def test_objects_may_meet_if_only_some_name_their_namespace(  # noqa: PLR0913, PLR0917
     repository, namespace, other_namespace, others, resource, hard, status
 ):
-    objects = [within(namespace, deployment()), *(within(other_namespace, item) for item in others)]
+    objects = [within(namespace, item) for item in (deployment(), service("web"))]
+    objects += [within(other_namespace, item) for item in others]
     ran = repository({"web.yaml": yaml.safe_dump_all([*objects, budget({resource: hard})])})
     assert ran.status == status
     assert ("pass `-n shop`, or the right one" in words(ran)) == bool(status)
@@ -358,3 +359,10 @@ def test_a_scaled_object_without_a_namespace_need_not_name_the_kind_of_its_workl
 def test_an_autoscaler_without_a_namespace_may_scale_a_chart(verdict, pods, status):
     objects = [deployment(), within("", autoscaler("scaler", 3, target="api")), budget({"pods": pods})]
     assert verdict(charts(deployment(name="api")), objects)[0] == status
+
+
+@pytest.mark.parametrize(("own", "summary"), [("0", "1 rejected, 2 admitted"), ("1", "1 not checked")])
+def test_a_service_that_is_rejected_already_puts_no_other_namespace_in_doubt(repository, own, summary):
+    anywhere = [within("", item) for item in (deployment(name="api"), service("a"), budget({"services": own}))]
+    others = [service("b")] if own == "1" else []  # it takes the only place if the rest goes to its namespace
+    assert summary in words(repository({"web.yaml": yaml.safe_dump_all([deployment(), *others, *anywhere])}))
