@@ -2,8 +2,10 @@
 
 import yaml
 
-from tests.builders import manifest, quota
+from tests.builders import deployment, manifest, node, quota
 from tests.repositories.manifests import CHART
+
+NODES = [node(f"node-{number}") for number in range(3)]
 
 
 def budget(hard, name="budget"):
@@ -23,3 +25,12 @@ def autoscaler(name, least, target="web"):
     reference = {"apiVersion": "apps/v1", "kind": "Deployment", "name": target}
     spec = {"scaleTargetRef": reference, "minReplicas": least, "maxReplicas": 9}
     return manifest("HorizontalPodAutoscaler", name, "autoscaling/v2", spec=spec)
+
+
+def daemon_set():
+    spec = {key: value for key, value in deployment()["spec"].items() if key != "replicas"}
+    return manifest("DaemonSet", "agent", "apps/v1", spec=spec)
+
+
+def service(name):
+    return manifest("Service", name, spec={"ports": [{"port": 80}]})

@@ -6,21 +6,9 @@ import yaml
 from tests.builders import container, deployment, limit_range, manifest, namespace, node, pod, quota, within
 from tests.cluster.fake_cluster import fake_cluster
 from tests.repositories.manifests import CHART, words
-from tests.repositories.quotas import autoscaler, budget, charts
+from tests.repositories.quotas import NODES, autoscaler, budget, charts, daemon_set, service
 
 RANGES = [limit_range("a", default={"memory": "128Mi"}), limit_range("b", default={"memory": "512Mi"})]
-
-
-def daemon_set():
-    spec = {key: value for key, value in deployment()["spec"].items() if key != "replicas"}
-    return manifest("DaemonSet", "agent", "apps/v1", spec=spec)
-
-
-def service(name):
-    return manifest("Service", name, spec={"ports": [{"port": 80}]})
-
-
-NODES = [node(f"node-{number}") for number in range(3)]
 THREE_PODS = {
     "replicas": ([deployment(replicas=3)], []),
     "an autoscaler": ([deployment(), autoscaler("scaler", 3)], []),

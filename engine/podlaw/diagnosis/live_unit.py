@@ -78,7 +78,7 @@ def add_cluster_state(unit: Documents, inventory: Inventory) -> LiveUnit:
     unit.subjects = [_mark_existing(subject, live_unit.find(subject)) for subject in unit.subjects]
     unit.state.finished_pods.update(_count_finished_pods(unit, inventory))
     if any(is_daemon(subject) and subject.source for subject in unit.subjects):  # a stored one reports its Nodes
-        unit.state.shared_nodes = unit.state.shared_nodes or inventory.listing(NODES).items
+        unit.state.shared_nodes = [*inventory.listing(NODES).items, *unit.state.shared_nodes]
     return live_unit
 
 

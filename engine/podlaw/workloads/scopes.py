@@ -84,7 +84,7 @@ def _join_units(namespace: SharedNamespace) -> Documents:
         state.objects += (item for item in unit.state.objects if item.namespace == name or item.kind == "Node")
         state.unknown_users[name] += unit.state.unknown_users.get(name, ())
         state.used_by_replacements.setdefault(name, {}).update(unit.state.used_by_replacements.get(name, {}))
-        state.shared_nodes = state.shared_nodes or unit.state.shared_nodes
+        state.shared_nodes = [*state.shared_nodes, *unit.state.shared_nodes]
         state.missing_objects |= unit.state.missing_objects
         joined.state.surroundings |= unit.state.surroundings
         for constraint in unit.state.all_constraints_in(name):

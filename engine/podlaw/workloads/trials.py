@@ -148,7 +148,7 @@ class Trials:
         if not trial.state.quotas:
             return True
         total = self._add_up(alone, trial)
-        is_newly_unchecked = any(after.reason != before.reason for before, after in total.pairs)  # why it is unchecked
+        is_newly_unchecked = any(after.reason != before.reason for before, after in total.pairs)
         return not is_newly_unchecked and total.describe_shortage() is None
 
     def _add_up(self, alone: Sequence[Answer], trial: Documents) -> _Total:

@@ -128,7 +128,7 @@ class Reach:
         keys = {subject.object_key for subject in workloads.subjects}
         return [
             others
-            for others in self.workloads[workloads.position.namespace]
+            for others in self.workloads.get(workloads.position.namespace, ())
             if any(subject.object_key in keys for subject in others.subjects)
             and _differ_in_one_name(unit.name, others.position.unit.name)
         ]

@@ -4,23 +4,16 @@
 match. Beside the chart ``web``, nothing tells them apart, so each of them is in one *combination*.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 from podlaw.manifests.reach.folder_names import split_path
 from podlaw.manifests.reach.positions import Workloads
 from podlaw.manifests.units.subjects import Subject
 
-type _ListGuests = Callable[[Workloads], list[Subject]]
 
-
-def list_combinations(
-    own: Workloads, groups: Sequence[Workloads], list_guests: _ListGuests
-) -> list[tuple[Subject, ...]]:
-    """Return the objects of all groups, first with the first variant of each workload, then with the second one.
-
-    Each group brings along the other objects of its own namespace, and its *guests*: those from another one.
-    """
+def list_combinations(own: Workloads, groups: Sequence[Workloads]) -> list[tuple[Subject, ...]]:
+    """Return the objects of all groups, first with the first variant of each workload, then with the second one."""
     turns: dict[Workloads, int] = {}
     next_turns: dict[tuple[str, str], int] = {}
     for group in groups:
@@ -30,7 +23,7 @@ def list_combinations(
 
     matching = [group for group in groups if _have_matching_names(group, own)]
     by_turn = ([group for group in groups if turns[group] == turn] for turn in sorted({0, *turns.values()}))
-    return list(dict.fromkeys(_join([own, *matching, *in_turn, *groups], list_guests) for in_turn in by_turn))
+    return list(dict.fromkeys(_join([own, *matching, *in_turn, *groups]) for in_turn in by_turn))
 
 
 def _have_matching_names(first: Workloads, second: Workloads) -> bool:
@@ -38,7 +31,7 @@ def _have_matching_names(first: Workloads, second: Workloads) -> bool:
     return has_same_end or bool(first.position.environments & second.position.environments)
 
 
-def _join(groups: Iterable[Workloads], list_guests: _ListGuests) -> tuple[Subject, ...]:
+def _join(groups: Iterable[Workloads]) -> tuple[Subject, ...]:
     """Return the first object of each name. Of the renderings of one chart, only the first counts at all."""
     objects: list[Subject] = []
     taken_names: set[tuple[str, str]] = set()
@@ -46,7 +39,7 @@ def _join(groups: Iterable[Workloads], list_guests: _ListGuests) -> tuple[Subjec
     for group in dict.fromkeys(groups):
         charts = group.position.unit.charts
         if not (charts & taken_charts and taken_names.intersection(map(_name_in_namespace, group.subjects))):
-            for items in (group.subjects, group.list_others_in(group.position.namespace), list_guests(group)):
+            for items in (group.subjects, group.list_others()):
                 new = [item for item in items if _name_in_namespace(item) not in taken_names]
                 objects += new
                 taken_names.update(map(_name_in_namespace, new))

@@ -99,7 +99,7 @@ class ClusterState:
     other_units: Sequence[ClusterState] = field(default=(), repr=False, compare=False)
     """The states of the whole input, whose StorageClasses may be in the same cluster."""
     shared_nodes: Sequence[Any] = field(default=(), repr=False, compare=False)
-    """The Nodes that count if none is among ``objects``, such as those that the user has named for all units."""
+    """The Nodes that count beside those among ``objects``: those of other units, or of the cluster."""
     listed_classes: set[str] = field(default_factory=set)
     """The kinds of classes that a cluster has listed in full."""
 
@@ -209,9 +209,9 @@ class ClusterState:
         return [constraint for kind in LIMITING for constraint in self.constraints_in(namespace, kind)]
 
     def list_nodes(self) -> list[Any]:
-        """Return the Nodes among the objects, each once, or else the shared ones."""
-        by_name = {item.name: item.value for item in self.objects if item.kind == "Node"}
-        return list(by_name.values() or self.shared_nodes)
+        """Return the shared Nodes and those among the objects, each once."""
+        nodes = [*self.shared_nodes, *(item.value for item in self.objects if item.kind == "Node")]
+        return list({text_at(node, "metadata", "name"): node for node in nodes}.values())
 
     def limited_namespaces(self) -> set[str]:
         """Return the namespaces that have a LimitRange or ResourceQuota."""

@@ -112,7 +112,8 @@ def _compare_object_with_first(field: Field, first: Exchange, repeated: pb.Verdi
     expected = decode_object(verdict, name) if verdict.HasField(name) else sent
     returned = getattr(repeated, name)
     if field.facet == OBJECT and is_typed(returned):  # such a message has only some of Kubernetes' fields
-        expected = read(encode_like(returned, expected), *OBJECTS[name], [])
+        _input, kind = OBJECTS[name]
+        expected = read(encode_like(returned, expected), path="", kind=kind, errors=[])
     for found in object_differences(expected, answered):
         yield _place_in_response(found, field, name)
 

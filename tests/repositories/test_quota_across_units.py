@@ -1,0 +1,72 @@
+"""Nodes, autoscalers and Services count for a quota, even if they are in another unit than the workload."""
+
+import pytest
+import yaml
+
+from tests.builders import deployment, namespace, node, quota, within
+from tests.cluster.fake_cluster import fake_cluster
+from tests.repositories.manifests import words
+from tests.repositories.quotas import NODES, autoscaler, budget, charts, daemon_set, service
+
+pytestmark = pytest.mark.usefixtures("rendered")
+
+
+def overlay(folder, *objects):
+    return {
+        f"{folder}/kustomization.yaml": "resources: [all.yaml]",
+        f"{folder}/all.yaml": yaml.safe_dump_all(objects),
+    }
+
+
+@pytest.mark.parametrize("where", ["shop", ""], ids=["its namespace", "no namespace"])
+@pytest.mark.parametrize(("pods", "status"), [("2", 1), ("3", 0)])
+def test_the_nodes_in_a_folder_count_for_a_chart(verdict, where, pods, status):
+    assert verdict(charts(within(where, daemon_set())), NODES, [budget({"pods": pods})])[0] == status
+
+
+@pytest.mark.parametrize(("folder", "status"), [("prod", 1), ("dev", 0)])
+def test_the_nodes_of_another_environment_do_not_count(repository, folder, status):
+    files = overlay("agent/prod", daemon_set(), budget({"pods": "2"}))
+    assert repository(files | {f"nodes/{folder}/all.yaml": yaml.safe_dump_all(NODES)}).status == status
+
+
+@pytest.mark.parametrize(
+    ("name", "pods", "status"), [("new", "3", 1), ("new", "4", 0), ("node-0", "2", 1), ("node-0", "3", 0)]
+)
+def test_why_counts_the_nodes_of_both_the_files_and_the_cluster(repository, tmp_path, name, pods, status):
+    files = {"agent.yaml": yaml.safe_dump_all([daemon_set(), node(name)])}
+    with fake_cluster(tmp_path, namespace(), *NODES, quota({"pods": pods})) as cluster:
+        assert repository(files, "--kubeconfig", str(cluster.kubeconfig), command="why").status == status
+
+
+three_of_a_resource = pytest.mark.parametrize(
+    ("others", "resource"),
+    [([autoscaler("scaler", 3)], "pods"), ([service(name) for name in "abc"], "services")],
+    ids=["an autoscaler", "Services"],
+)
+
+
+@three_of_a_resource
+@pytest.mark.parametrize("beside", [[], [within("blog", deployment(name="blog"))]], ids=["alone", "beside a workload"])
+@pytest.mark.parametrize("namespaces", [("shop", "shop"), ("shop", ""), ("", "shop"), ("", "")], ids="/".join)
+@pytest.mark.parametrize(("hard", "status"), [("2", 1), ("3", 0)])
+def test_objects_in_a_unit_without_the_workload(repository, others, resource, beside, namespaces, hard, status):  # noqa: PLR0913, PLR0917
+    of_workload, of_others = namespaces
+    files = charts(within(of_workload, deployment())) | {
+        "others.yaml": yaml.safe_dump_all([*(within(of_others, item) for item in others), *beside]),
+        "quota.yaml": yaml.safe_dump(budget({resource: hard})),
+    }
+    ran = repository(files)
+    assert ran.status == status
+    if not of_others:
+        assert ("-n shop" in words(ran)) == bool(status)
+    assert repository({}, "-n", "shop").status == status
+
+
+@three_of_a_resource
+@pytest.mark.parametrize(
+    ("folder", "where", "status"), [("others/prod", "", 1), ("others/dev", "", 0), ("others/prod", "blog", 0)]
+)
+def test_objects_of_another_environment_or_namespace_do_not_count(repository, others, resource, folder, where, status):  # noqa: PLR0913, PLR0917
+    files = overlay("web/prod", deployment(), budget({resource: "2"}))
+    assert repository(files | overlay(folder, *(within(where, item) for item in others))).status == status
