@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Hashable, Iterable
 from pathlib import Path
 
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.units.subjects import LIMITING, QUOTA, Subject, describe_constraint
 from podlaw.repositories.delivery.deployed import Deployed, Destination
 from podlaw.repositories.dividing.plain_units import PlainFiles
@@ -63,9 +64,7 @@ class _ClusterContents:
     def group(self, clusters: Iterable[str], namespaces: Iterable[str]) -> list[frozenset[str]]:
         """Return the groups of clusters that give the same answers in some namespaces."""
         ordered = sorted(namespaces)
-        groups = defaultdict(set)
-        for cluster in sorted(clusters):
-            groups[tuple(self._describe(cluster, namespace) for namespace in ordered)].add(cluster)
+        groups = grouped(sorted(clusters), key=lambda cluster: tuple(self._describe(cluster, name) for name in ordered))
         return list(map(frozenset, groups.values()))
 
     def are_alike(self, clusters: frozenset[str]) -> bool:
