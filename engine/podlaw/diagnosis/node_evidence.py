@@ -111,11 +111,9 @@ class NodeEvidence:
 
     def _container_statistics(self, node: Any, pod_names: Container[str]) -> list[Any]:
         """Return what the summary has about the containers of some Pods, named as NAMESPACE/NAME."""
-        statistics = []
-        for pod in items_at(self._summary_of(node), "pods"):
-            if full_name({"metadata": at(pod, ("podRef",))}) in pod_names:
-                statistics += items_at(pod, "containers")
-        return statistics
+        pods = items_at(self._summary_of(node), "pods")
+        named = (pod for pod in pods if full_name({"metadata": at(pod, ("podRef",))}) in pod_names)
+        return [container for pod in named for container in items_at(pod, "containers")]
 
     def _evaluate_node(self, signal: str, node_name: str, namespace: str) -> pb.NodeReport:
         node = self._inventory.node(node_name)

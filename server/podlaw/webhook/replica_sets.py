@@ -23,10 +23,8 @@ def replica_set_selectors(rows: Iterable[Mapping[str, Any]], deployments: Iterab
             active_hashes[name].append(template_hash)
 
     rolled_out = {text_at(deployment, "metadata", "name") for deployment in deployments if _is_rolled_out(deployment)}
-    needed: set[str] = set()
-    for name, hashes in active_hashes.items():
-        if name not in rolled_out or len(hashes) > 1:
-            needed.update(hashes)
+    unsettled = (hashes for name, hashes in active_hashes.items() if name not in rolled_out or len(hashes) > 1)
+    needed = {template_hash for hashes in unsettled for template_hash in hashes}
 
     selectors = [f"!{_HASH}"]
     if needed:

@@ -74,10 +74,8 @@ class RiskyChanges:
 
     def affecting(self, violation: Violation) -> list[RiskyChange]:
         """Return the changes that bear on one violation. Those of its own container or volume come first."""
-        own_changes = []
-        for variable, name in violation.bindings.items():
-            own_changes += self._by_binding[_Binding(variable, name)]
-        return own_changes + self._by_binding[None]
+        bindings = [_Binding(variable, name) for variable, name in violation.bindings.items()]
+        return [change for binding in (*bindings, None) for change in self._by_binding[binding]]
 
 
 def _affected_binding(hazard: Hazard, change: Change) -> _Binding | None:

@@ -29,10 +29,8 @@ def canonical(verdict: Verdict, doubted: pb.Verdict | None = None) -> bytes:
 
     ``doubted`` is the message of the verdict, if doubts have changed its findings or ``allowed``.
     """
-    conclusions = {}
-    for name, value in verdict.conclusions.items():
-        if value or value not in _EMPTY:  # 0 and false count
-            conclusions[name] = shown(value)
+    # 0 and false count as values.
+    conclusions = {name: shown(value) for name, value in verdict.conclusions.items() if value or value not in _EMPTY}
 
     findings = []
     for finding in (doubted or verdict).findings[:MAX_FINDINGS]:

@@ -221,8 +221,5 @@ def _are_pod_resources_changed(requested_spec: Any, stored_spec: Any, has_policy
 
 
 def _amounts(container_or_spec: Any) -> set[_Amount]:
-    amounts = set()
-    for requirement in ("requests", "limits"):
-        for resource, quantity in children(at(container_or_spec, ("resources", requirement))):
-            amounts.add(_Amount(requirement, resource, str(quantity)))
-    return amounts
+    lists = {name: children(at(container_or_spec, ("resources", name))) for name in ("requests", "limits")}
+    return {_Amount(name, resource, str(quantity)) for name, pairs in lists.items() for resource, quantity in pairs}
