@@ -70,3 +70,46 @@ def test_objects_in_a_unit_without_the_workload(repository, others, resource, be
 def test_objects_of_another_environment_or_namespace_do_not_count(repository, others, resource, folder, where, status):  # noqa: PLR0913, PLR0917
     files = overlay("web/prod", deployment(), budget({resource: "2"}))
     assert repository(files | overlay(folder, *(within(where, item) for item in others))).status == status
+
+
+def test_the_advice_settles_whether_the_nodes_count(repository):
+    files = overlay("agent", daemon_set(), budget({"pods": "2"})) | overlay("nodes", *NODES)
+    assert "as one unit if they are deployed together, else as two" in words(repository(files))
+    assert repository({"podlaw.yaml": "units: [{paths: [agent]}, {paths: [nodes]}]"}).status == 0
+    together = repository({"podlaw.yaml": "units: [{paths: [agent, nodes]}]"})
+    assert together.status == 1
+    assert "not checked" not in words(together)
+
+
+@pytest.mark.parametrize(("pods", "status"), [("2", 1), ("3", 0)])
+def test_only_the_nodes_in_the_environment_of_the_quota_count(repository, pods, status):
+    files = charts(daemon_set()) | overlay("limits/dev", budget({"pods": pods}))
+    files |= {"nodes/dev/all.yaml": yaml.safe_dump_all(NODES), "nodes/prod/all.yaml": yaml.safe_dump(node("large"))}
+    assert repository(files).status == status
+
+
+@pytest.mark.parametrize("paths", [["."], ["nodes.yaml", "quota.yaml", "apps"]], ids=["found", "named"])
+@pytest.mark.parametrize(("pods", "status"), [("3", 1), ("4", 0)])
+def test_a_daemon_set_adds_up_with_the_workloads_of_an_earlier_unit(repository, paths, pods, status):
+    files = overlay("apps/api", within("", deployment())) | overlay("apps/zagent", within("", daemon_set()))
+    files |= {"nodes.yaml": yaml.safe_dump_all(NODES), "quota.yaml": yaml.safe_dump(budget({"pods": pods}))}
+    assert repository(files, "-f", *paths).status == status
+
+
+@pytest.mark.parametrize(("folder", "status"), [("prod", 1), ("dev", 0)])
+def test_a_plain_autoscaler_counts_only_in_its_environment(repository, folder, status):
+    files = overlay("web/prod", deployment(), budget({"pods": "2"}))
+    assert repository(files | {f"scale/{folder}/web.yaml": yaml.safe_dump(autoscaler("scaler", 3))}).status == status
+
+
+@pytest.mark.parametrize(("pods", "status"), [("2", 1), ("3", 0)])
+def test_an_autoscaler_may_scale_a_chart_that_has_its_own_quota(verdict, pods, status):
+    files = charts(within("", deployment()))
+    files["web/templates/web.yaml"] += "---\n" + yaml.safe_dump(within("", budget({"pods": pods})))
+    assert verdict(files, [within("", autoscaler("scaler", 3))])[0] == status
+
+
+@pytest.mark.parametrize(("pods", "status"), [("2", 1), ("4", 0)])
+def test_an_autoscaler_need_not_go_with_the_workloads_that_lack_a_namespace_too(verdict, pods, status):
+    anywhere = [within("", item) for item in (deployment(name="api"), autoscaler("scaler", 3), budget({"pods": pods}))]
+    assert verdict({}, [deployment(), budget({"pods": pods}), *anywhere])[0] == status

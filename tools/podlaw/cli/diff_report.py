@@ -218,10 +218,8 @@ def _answer_lines(change: RuleChange, result: Difference, style: Style) -> Itera
 
 def _diff_data(diff: Report) -> dict[str, Any]:
     """Return what ``-o json`` prints."""
-    answers = []
-    for rule, objects in diff.answers.items():
-        for entry in objects:
-            answers.append({"rule": rule, "object": entry.title, **_both_answers_data(entry.answers)})
+    entries = ((rule, entry) for rule, objects in diff.answers.items() for entry in objects)
+    answers = [{"rule": rule, "object": entry.title, **_both_answers_data(entry.answers)} for rule, entry in entries]
 
     on_node = []
     for title, changes in diff.supplied.on_node:

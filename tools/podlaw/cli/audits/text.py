@@ -13,6 +13,7 @@ from podlaw.audit.summary import Findings, fields_of, findings, is_complete, num
 from podlaw.cli.nodes.text import size
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable
+from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.objects.names import counted
 from podlaw.manifests.problems.notices import TextWithSetting
 from podlaw.manifests.problems.skipped import describe_skipped
@@ -136,10 +137,7 @@ def _remark_lines(tally: Tally, style: Style) -> Iterator[str]:
 def _choose_examples(warnings: Sequence[Row]) -> list[Row]:
     """Return a few titles and texts of warnings, all different, first those about what a cluster has reported."""
     reported = [(title, text) for title, text in warnings if isinstance(text, ReportedText)]
-    by_text: dict[str, Row] = {}
-    for title, text in (*reported, *warnings):
-        by_text.setdefault(text, (title, text))
-    return list(by_text.values())[:_MAX_LISTED]
+    return [first for first, *_ in grouped((*reported, *warnings), key=lambda row: row[1]).values()][:_MAX_LISTED]
 
 
 def groups(tally: Tally, sides: int) -> Iterator[tuple[RowKind, str, Findings]]:
@@ -223,10 +221,8 @@ def requests(tally: Tally, units: Units, sides: int) -> Iterator[str]:
         return
 
     for resource in resources:
-        changes = {}
-        for namespace in before.keys() & after.keys():
-            if change := after[namespace][resource] - before[namespace][resource]:
-                changes[namespace] = change
+        differences = {name: after[name][resource] - before[name][resource] for name in before.keys() & after.keys()}
+        changes = {namespace: change for namespace, change in differences.items() if change}
         if changes:
             texts = [f"{name} {_format_change(resource, changes[name], units)}" for name in _largest(changes)]
             yield f"Requests of {resource} change most in {', '.join(texts)}"

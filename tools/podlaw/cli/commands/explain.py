@@ -219,10 +219,8 @@ def _cause_lines(finding: pb.Finding) -> Lines:
 
 
 def _fix_lines(finding: pb.Finding, all_findings: Sequence[pb.Finding]) -> Lines:
-    changes = []
-    for related in own_changes(finding, all_findings):
-        for change in related.changes:
-            changes.append(f"{change.path}: {change.before or '(absent)'} -> {change.after or '(removed)'}")
+    own = (change for related in own_changes(finding, all_findings) for change in related.changes)
+    changes = [f"{change.path}: {change.before or '(absent)'} -> {change.after or '(removed)'}" for change in own]
 
     for advice in fix_advice(", ".join(changes), [finding]):
         yield 1, f"{advice.label.lower()}: {advice.text}"

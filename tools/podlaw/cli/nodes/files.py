@@ -104,10 +104,9 @@ class NodeFiles:
 
     def metrics(self, name: Name, node: Any, pods: Sequence[Any]) -> Any:
         """Return the metrics of a Node and its Pods, out of those of a whole cluster."""
-        pages = {}
-        for index, (page, _) in enumerate(self._read(name)):
-            # All pages have been read, so none must look like an incomplete list.
-            pages[f"metrics[{index}]"] = changed(page, ("metadata", "continue"), None)
+        # All pages have been read, so none must look like an incomplete list.
+        complete = (changed(page, ("metadata", "continue"), None) for page, _ in self._read(name))
+        pages = {f"metrics[{index}]": page for index, page in enumerate(complete)}
 
         errors: list[FieldViolation] = []
         inputs = metrics_inputs(pages, node, pods, errors)

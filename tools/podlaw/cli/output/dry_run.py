@@ -58,10 +58,8 @@ def changes(answer: Answer) -> Iterator[str]:
 
 def _describe_parts(pod: Mapping[str, Any]) -> dict[str, str]:
     """Return the parts of a Pod to compare, such as ``{"label team": "", "container app": "limits ..."}``."""
-    parts = {}
-    for key in _METADATA:
-        for name in at(pod, ("metadata", key)) or {}:
-            parts[f"{key.removesuffix('s')} {name}"] = ""
+    names = ((key.removesuffix("s"), name) for key in _METADATA for name in at(pod, ("metadata", key)) or {})
+    parts = {f"{kind} {name}": "" for kind, name in names}
     for container in containers(pod).values():
         parts[f"container {text_at(container, 'name')}"] = _describe_resources(at(container, ("resources",)) or {})
     return parts

@@ -10,7 +10,7 @@ names then decide: ``web/dev`` and ``api/dev`` form one group, and ``web/prod`` 
 from collections import defaultdict
 from collections.abc import Container, Iterator, Sequence
 
-from podlaw.manifests.reach.folder_names import closeness
+from podlaw.manifests.reach.folder_names import closeness, differ_in_environment
 from podlaw.manifests.units.contents import Documents, SharedNamespace
 from podlaw.manifests.units.state import is_in_namespace
 from podlaw.manifests.units.subjects import QUOTA, Subject, match_quota_users
@@ -35,7 +35,9 @@ def share_quotas(units: Sequence[Documents], declared: Container[str]) -> list[S
             tenants = [tenant_of(unit, namespace, unit.name in declared) for unit in users]
             takes_quota = match_quota_users(quotas, (subject for unit in users for subject in unit.subjects))
             for unit, items in others[namespace].items():  # an autoscaler or a Service may be far from the workloads
-                if podless := list(filter(takes_quota, items)):
+                podless = list(filter(takes_quota, items))
+                # The name of a unit hides the environments of its plain files, so those are left to `note_doubts`.
+                if podless and not any(differ_in_environment(one.file, user.name) for one in podless for user in users):
                     tenants.append(tenant_of(unit, namespace, unit.name in declared, podless))
             for group in _form_groups(tenants):
                 shared += _divide_by_environment(namespace, [tenant.unit for tenant in group])
