@@ -107,10 +107,8 @@ class DeathList:
         end.
         """
         events = self.warnings_about(pod) + _events_about(pod, self._inventory.stop_events(self._namespace))
-        latest_by_sign: dict[str, Any] = {}
-        for event in events:
-            if _is_about_last_run(event, status):
-                latest_by_sign.setdefault(death_sign(event), event)
+        about_last_run = [event for event in events if _is_about_last_run(event, status)]
+        latest_by_sign = {death_sign(event): event for event in reversed(about_last_run)}
 
         if "probeKill" in latest_by_sign or is_unexplained:
             return latest_by_sign.get("failedProbe") or latest_by_sign.get("probeKill")
