@@ -113,3 +113,51 @@ def test_an_autoscaler_may_scale_a_chart_that_has_its_own_quota(verdict, pods, s
 def test_an_autoscaler_need_not_go_with_the_workloads_that_lack_a_namespace_too(verdict, pods, status):
     anywhere = [within("", item) for item in (deployment(name="api"), autoscaler("scaler", 3), budget({"pods": pods}))]
     assert verdict({}, [deployment(), budget({"pods": pods}), *anywhere])[0] == status
+
+
+@pytest.mark.parametrize("where", ["shop", ""], ids=["its namespace", "no namespace"])
+def test_an_autoscaler_of_another_unit_removes_no_shortage(repository, where):
+    capping = autoscaler("scaler", 1)
+    capping["spec"]["maxReplicas"] = 1
+    files = overlay("web", within(where, deployment(replicas=3))) | overlay("scale", capping)
+    assert repository(files | {"quota.yaml": yaml.safe_dump(budget({"pods": "2"}))}).status == 1
+
+
+def test_a_service_of_another_unit_does_not_replace_its_namesake(repository):
+    balancer = service("web")
+    balancer["spec"]["type"] = "LoadBalancer"
+    files = overlay("web", deployment(), balancer, budget({"services.loadbalancers": "0"}))
+    assert "1 rejected" in words(repository(files | overlay("zlocal", service("web"))))
+
+
+@pytest.mark.parametrize(("folder", "status"), [("prod", 0), ("dev", 1)])
+def test_an_autoscaler_counts_only_for_plain_workloads_of_its_environment(repository, folder, status):
+    files = {"dev/web.yaml": yaml.safe_dump_all([deployment(), budget({"pods": "2"})])}
+    assert repository(files | overlay(f"scale/{folder}", autoscaler("scaler", 3))).status == status
+
+
+@pytest.mark.parametrize(("services", "status"), [("0", 1), ("1", 0)])
+def test_the_services_of_different_environments_do_not_add_up(repository, services, status):
+    files = overlay("web", deployment(), budget({"services": services}))
+    assert repository(files | overlay("db/dev", service("a")) | overlay("db/prod", service("b"))).status == status
+
+
+@pytest.mark.parametrize(("folder", "status"), [("prd", 0), ("test", 1)])
+def test_an_autoscaler_goes_with_the_overlay_of_its_name(repository, folder, status):
+    files = overlay("web/test", deployment(), budget({"pods": "2"}))
+    files |= overlay("web/prd", deployment(), budget({"pods": "9"}))
+    assert repository(files | overlay(f"scale/{folder}", autoscaler("scaler", 3))).status == status
+
+
+@pytest.mark.parametrize(("least", "status"), [(2, 0), (3, 1)])
+def test_a_harmless_autoscaler_does_not_add_up_an_example(repository, least, status):
+    files = overlay("web", deployment(replicas=2)) | overlay("examples/demo", deployment(name="demo", replicas=2))
+    files |= overlay("scale", autoscaler("scaler", least)) | {"quota.yaml": yaml.safe_dump(budget({"pods": "2"}))}
+    assert repository(files).status == status
+
+
+def test_the_advice_is_about_the_objects_that_exceed_the_quota(repository):
+    files = overlay("agent", daemon_set(), budget({"pods": "2", "services": "5"})) | overlay("nodes", *NODES)
+    report = words(repository(files | overlay("extra", within("", service("a")))))
+    assert "nodes/all.yaml" in report
+    assert "-n shop" not in report

@@ -53,6 +53,12 @@ class Reach:
             return False
         return file in self.layout.common_files or not self.are_units_apart(position, other)
 
+    def may_meet(self, podless: Workloads, workloads: Workloads) -> bool:
+        """Whether no fact keeps some objects without Pods, such as autoscalers, from some workloads."""
+        unit = podless.position.unit
+        path = podless.subjects[0].file if unit.name in self.layout.plain_file_units else unit.name
+        return self.could_reach(podless.position, "", workloads) and not self._list_variants_like(path, workloads)
+
     def comes_with(self, constraint: Constraint, position: Position) -> bool:
         """Whether a constraint is certainly deployed wherever the object at a position is."""
         file = constraint.subject.file
@@ -115,12 +121,13 @@ class Reach:
         return False
 
     def _is_paired(self, constraint: Constraint, workloads: Workloads) -> bool:
-        """Whether a variant has got a constraint, and both paths have a name like ``prd`` that the workloads lack."""
-        foreign_names = set(split_path(constraint.path)) - words_in(workloads.position.unit.name)
-        return any(
-            variant.has_got(constraint) and not foreign_names.isdisjoint(split_path(variant.position.unit.name))
-            for variant in self._variants(workloads)
-        )
+        """Whether a variant that is named like a constraint has got it."""
+        return any(variant.has_got(constraint) for variant in self._list_variants_like(constraint.path, workloads))
+
+    def _list_variants_like(self, path: str, workloads: Workloads) -> list[Workloads]:
+        """Return the variants that share a name like ``prd`` with a path, if the workloads lack that name."""
+        names = set(split_path(path)) - words_in(workloads.position.unit.name)
+        return [one for one in self._variants(workloads) if names.intersection(split_path(one.position.unit.name))]
 
     def _find_variants(self, workloads: Workloads) -> list[Workloads]:
         """Return the same workloads in the units beside their own: for ``web/test``, those in ``web/prd``."""

@@ -8,11 +8,24 @@ from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 from podlaw.manifests.reach.folder_names import split_path
-from podlaw.manifests.reach.positions import Workloads
+from podlaw.manifests.reach.positions import Workloads, are_disjoint
 from podlaw.manifests.units.subjects import Subject
 
 
-def list_combinations(own: Workloads, groups: Sequence[Workloads]) -> list[tuple[Subject, ...]]:
+def list_combinations(own: Workloads, groups: list[Workloads], podless: list[Workloads]) -> list[tuple[Subject, ...]]:
+    """Return the objects of all groups, with the ``podless`` ones of each environment.
+
+    An autoscaler can also lower the need, so the first combinations leave out the ``podless`` ones of other units.
+    """
+    choices = [tuple(group for group in podless if group.position.unit is own.position.unit)]
+    named = dict.fromkeys(group.position.environments for group in podless if group.position.environments)
+    for environments in named or [frozenset[str]()]:
+        choices.append(tuple(group for group in podless if not are_disjoint(group.position.environments, environments)))
+    by_choice = (_take_turns(own, [*groups, *choice]) for choice in dict.fromkeys(choices))
+    return list(dict.fromkeys(objects for combinations in by_choice for objects in combinations))
+
+
+def _take_turns(own: Workloads, groups: Sequence[Workloads]) -> list[tuple[Subject, ...]]:
     """Return the objects of all groups, first with the first variant of each workload, then with the second one."""
     turns: dict[Workloads, int] = {}
     next_turns: dict[tuple[str, str], int] = {}
@@ -23,7 +36,7 @@ def list_combinations(own: Workloads, groups: Sequence[Workloads]) -> list[tuple
 
     matching = [group for group in groups if _have_matching_names(group, own)]
     by_turn = ([group for group in groups if turns[group] == turn] for turn in sorted({0, *turns.values()}))
-    return list(dict.fromkeys(_join([own, *matching, *in_turn, *groups]) for in_turn in by_turn))
+    return [_join([own, *matching, *in_turn, *groups]) for in_turn in by_turn]
 
 
 def _have_matching_names(first: Workloads, second: Workloads) -> bool:

@@ -64,6 +64,8 @@ class DoubtfulConstraints(Record, frozen=True, eq=False):
     """If this is set, the reverse holds too: a rejected workload that the constraints would admit is not checked."""
     quota_users: Sequence[Subject] = ()
     """The objects that would share an added quota. If they do not all fit, no workload counts as admitted."""
+    strays: Collection[Subject] = ()
+    """Those of them that the doubt is about. A shortage that remains without them has another cause."""
 
 
 @dataclass(kw_only=True, eq=False)

@@ -10,35 +10,24 @@ names then decide: ``web/dev`` and ``api/dev`` form one group, and ``web/prod`` 
 from collections import defaultdict
 from collections.abc import Container, Iterator, Sequence
 
-from podlaw.manifests.reach.folder_names import closeness, differ_in_environment
+from podlaw.manifests.reach.folder_names import closeness
 from podlaw.manifests.units.contents import Documents, SharedNamespace
-from podlaw.manifests.units.state import is_in_namespace
-from podlaw.manifests.units.subjects import QUOTA, Subject, match_quota_users
+from podlaw.manifests.units.subjects import QUOTA
 from podlaw.repositories.sharing.tenants import Tenant, tenant_of
 
 
 def share_quotas(units: Sequence[Documents], declared: Container[str]) -> list[SharedNamespace]:
     """Return the namespaces that units share under a quota."""
     by_namespace: dict[str, list[Documents]] = defaultdict(list)
-    others: dict[str, dict[Documents, list[Subject]]] = defaultdict(dict)
     for unit in units:
-        used = unit.used_namespaces | {name for name, users in unit.state.unknown_users.items() if users}
-        for namespace in used:
+        with_unknown_pods = {name for name, users in unit.state.unknown_users.items() if users}
+        for namespace in unit.used_namespaces | with_unknown_pods:
             by_namespace[namespace].append(unit)
-        for item in filter(is_in_namespace, unit.state.objects):
-            if item.namespace not in used:
-                others[item.namespace].setdefault(unit, []).append(item)
 
     shared: list[SharedNamespace] = []
     for namespace, users in sorted(by_namespace.items()):
-        if quotas := {quota for unit in users for quota in unit.state.constraints_in(namespace, QUOTA)}:
+        if len(users) > 1 and any(unit.state.constraints_in(namespace, QUOTA) for unit in users):
             tenants = [tenant_of(unit, namespace, unit.name in declared) for unit in users]
-            takes_quota = match_quota_users(quotas, (subject for unit in users for subject in unit.subjects))
-            for unit, items in others[namespace].items():  # an autoscaler or a Service may be far from the workloads
-                podless = list(filter(takes_quota, items))
-                # The name of a unit hides the environments of its plain files, so those are left to `note_doubts`.
-                if podless and not any(differ_in_environment(one.file, user.name) for one in podless for user in users):
-                    tenants.append(tenant_of(unit, namespace, unit.name in declared, podless))
             for group in _form_groups(tenants):
                 shared += _divide_by_environment(namespace, [tenant.unit for tenant in group])
     return shared

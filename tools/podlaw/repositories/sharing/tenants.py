@@ -5,7 +5,6 @@ A unit's name is usually its path. ``web/prod`` and ``api/prod`` can run side by
 """
 
 import re
-from collections.abc import Iterable
 from itertools import chain
 from pathlib import PurePosixPath
 from typing import Any, Final
@@ -14,7 +13,7 @@ from podlaw.engine.values.records import Record
 from podlaw.manifests.reach.clusters import are_apart
 from podlaw.manifests.reach.folder_names import differ_in_environment
 from podlaw.manifests.units.contents import Documents
-from podlaw.manifests.units.subjects import LIMITING, QUOTA, ObjectKey, Subject, is_from_chart
+from podlaw.manifests.units.subjects import LIMITING, QUOTA, ObjectKey, is_from_chart
 
 _EXAMPLE: Final = re.compile(r"(.*/)?((examples|samples)/[^/]+|(example|sample)s?(?=/|$))")
 
@@ -88,10 +87,10 @@ def example_of(path: str) -> str:
     return match[0] if match else ""
 
 
-def tenant_of(unit: Documents, namespace: str, is_declared: bool, podless: Iterable[Subject] = ()) -> Tenant:
-    """Return a unit in one of its namespaces. The ``podless`` objects count as workloads, because they take quota."""
+def tenant_of(unit: Documents, namespace: str, is_declared: bool) -> Tenant:
+    """Return a unit in one of its namespaces."""
     workloads = [subject for subject in unit.subjects if subject.kind not in LIMITING]
-    workloads += chain(podless, *unit.state.unknown_users.values())
+    workloads += chain.from_iterable(unit.state.unknown_users.values())
     origins = set()
     for workload in workloads:
         if workload.source:
