@@ -1,5 +1,7 @@
 """Nodes, autoscalers and Services count for a quota, even if they are in another unit than the workload."""
 
+import re
+
 import pytest
 import yaml
 
@@ -72,13 +74,18 @@ def test_objects_of_another_environment_or_namespace_do_not_count(repository, ot
     assert repository(files | overlay(folder, *(within(where, item) for item in others))).status == status
 
 
-def test_the_advice_settles_whether_the_nodes_count(repository):
+def test_both_halves_of_the_advice_about_nodes_work(repository):
+    report = words(repository(overlay("agent", daemon_set(), budget({"pods": "2"})) | overlay("nodes", *NODES)))
+    assert "leave those objects out of this run" in report
+    assert repository({}, "-f", "agent").status == 0
+
+    needed = re.search(r"Raise pods of quota budget to (\d+)", report)[1]
+    assert repository(overlay("agent", daemon_set(), budget({"pods": needed}))).status == 0
+
+
+def test_the_settings_can_keep_nodes_apart(repository):
     files = overlay("agent", daemon_set(), budget({"pods": "2"})) | overlay("nodes", *NODES)
-    assert "as one unit if they are deployed together, else as two" in words(repository(files))
-    assert repository({"podlaw.yaml": "units: [{paths: [agent]}, {paths: [nodes]}]"}).status == 0
-    together = repository({"podlaw.yaml": "units: [{paths: [agent, nodes]}]"})
-    assert together.status == 1
-    assert "not checked" not in words(together)
+    assert repository(files | {"podlaw.yaml": "units: [{paths: [agent]}, {paths: [nodes]}]"}).status == 0
 
 
 @pytest.mark.parametrize(("pods", "status"), [("2", 1), ("3", 0)])

@@ -16,15 +16,8 @@ from collections import defaultdict
 from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from typing import Final, NamedTuple
 
+from podlaw.messages.responses import fix_notes
 from podlaw.messages.responses.findings import beside_table
-from podlaw.messages.responses.fix_notes import (
-    ALTERNATIVE_QUOTA_NEEDED,
-    BESIDE_TABLE,
-    IN_TABLE,
-    QUOTA_NEEDED,
-    TABLE,
-    is_risky,
-)
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
 from podlaw.workloads.namespace_members import Member
@@ -112,18 +105,18 @@ def _asking_for_quota(member: Member) -> list[pb.Finding]:
 
 
 def _write_note(fix: _Fix, needs: list[_Need]) -> None:
-    key = ALTERNATIVE_QUOTA_NEEDED if fix.is_alternative else QUOTA_NEEDED
-    change = "risky change" if not fix.is_alternative and is_risky([fix.finding]) else "fix"
+    key = fix_notes.ALTERNATIVE_QUOTA_NEEDED if fix.is_alternative else fix_notes.QUOTA_NEEDED
+    change = "risky change" if not fix.is_alternative and fix_notes.is_risky([fix.finding]) else "fix"
     notes = fix.finding.explanation.more
     summaries = "; ".join(need.prefix + need.finding.summary for need in needs)
     notes[key] = f"after the {change}, {summaries}"
 
     first_details = needs[0].finding.explanation.more
     if "table" in first_details:
-        notes[key + TABLE] = first_details["table"]
-        notes[key + IN_TABLE] = first_details.get("inTable", "")
+        notes[key + fix_notes.TABLE] = first_details["table"]
+        notes[key + fix_notes.IN_TABLE] = first_details.get("inTable", "")
         short_summaries = "; ".join(need.prefix + beside_table(need.finding) for need in needs)
-        notes[key + BESIDE_TABLE] = f"after the {change}, {short_summaries}"
+        notes[key + fix_notes.BESIDE_TABLE] = f"after the {change}, {short_summaries}"
 
 
 def _identify_need(member: Member, finding: pb.Finding) -> Hashable:
@@ -139,4 +132,4 @@ def drop_repeated_need(findings: Iterable[pb.Finding], member: Member) -> None:
     if _asking_for_quota(member):
         for finding in findings:
             if not finding.changes:
-                finding.explanation.more.pop(QUOTA_NEEDED, None)
+                finding.explanation.more.pop(fix_notes.QUOTA_NEEDED, None)

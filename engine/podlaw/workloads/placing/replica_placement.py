@@ -12,6 +12,7 @@ from typing import NamedTuple
 from podlaw.manifests.json_path import at
 from podlaw.manifests.units.subjects import Owner, Subject
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.placing import update_warnings
 from podlaw.workloads.placing.admitted_template import AdmittedTemplate
 from podlaw.workloads.placing.node_filling import NodeFiller
 from podlaw.workloads.placing.node_room import SharedRoom, new_pod_count
@@ -21,15 +22,6 @@ from podlaw.workloads.placing.rollout import Rollout, RolloutSimulator
 from podlaw.workloads.placing.running_replicas import Replica, RunningReplicas, at_current_scale
 from podlaw.workloads.placing.shown_result import ResultChooser
 from podlaw.workloads.placing.stored_templates import REVISION_KINDS
-from podlaw.workloads.placing.update_warnings import (
-    ADD_REVISIONS,
-    IF_NOT_LOWERED,
-    ON_RESUMING,
-    add_sentence,
-    describe_displaced,
-    find_room_warnings,
-    has_room_for_all,
-)
 
 
 class _ReplicaCounts(NamedTuple):
@@ -66,14 +58,14 @@ class ReplicaPlacer:
         if not running:
             return self._place_first_pods(template, owner)
         result = self._place_running(template, owner, running)
-        if has_room_for_all(result) and (shortage := self._check_pending(template, owner, running)):
+        if update_warnings.has_room_for_all(result) and (shortage := self._check_pending(template, owner, running)):
             return shortage
         return result
 
     def _place_first_pods(self, template: Subject, owner: Owner) -> pb.PodOnNode:
         result = self._filler.place(template, new_pod_count(template))
         if _is_earlier_revision(owner):
-            for warning in find_room_warnings(result):
+            for warning in update_warnings.find_room_warnings(result):
                 result.findings.remove(warning)
         return result
 
@@ -92,9 +84,9 @@ class ReplicaPlacer:
         outcome = self._simulator.take_room(admitted.likely, rollout)
         result = self._results.for_rollout(admitted, rollout, outcome, risk)
         if outdated and at(owner.value, ("spec", "paused")):
-            add_sentence(result, ON_RESUMING)
+            update_warnings.add_sentence(result, update_warnings.ON_RESUMING)
         if owner.kind in REVISION_KINDS and self._running.needs_stored_template(owner, outdated):
-            add_sentence(result, ADD_REVISIONS.format(kind=REVISION_KINDS[owner.kind]))
+            update_warnings.add_sentence(result, update_warnings.ADD_REVISIONS.format(kind=REVISION_KINDS[owner.kind]))
         return result
 
     def _plan(self, template: Subject, owner: Owner, running: list[Replica], outdated: list[Replica]) -> Rollout:
@@ -134,8 +126,8 @@ class ReplicaPlacer:
                 outcome = self._simulator.take_room(admitted.largest, rollout)
                 fits_at_largest = self._results.is_success(outcome)
         if displaced := self._simulator.find_displaced(admitted.likely, rollout):
-            return describe_displaced(displaced)
-        return "" if fits_at_largest else IF_NOT_LOWERED
+            return update_warnings.describe_displaced(displaced)
+        return "" if fits_at_largest else update_warnings.IF_NOT_LOWERED
 
     def _check_pending(self, template: Subject, owner: Owner, running: list[Replica]) -> pb.PodOnNode | None:
         """Return the result for the replicas that may be pending, if they lack room.
@@ -151,7 +143,7 @@ class ReplicaPlacer:
 
         admitted = self._running.predict_admission(template, running)
         result = self._filler.try_alone(as_further_replica(admitted.likely), without_node)
-        return result if find_room_warnings(result) else None
+        return result if update_warnings.find_room_warnings(result) else None
 
 
 def _is_earlier_revision(owner: Owner) -> bool:
