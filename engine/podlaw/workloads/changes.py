@@ -11,7 +11,7 @@ the old run had the same failure:
     fails as "not checked"       fails so for another reason   fails
 """
 
-from collections import Counter, defaultdict
+from collections import Counter, defaultdict, deque
 from collections.abc import Container, Iterable, Iterator, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, replace
@@ -19,7 +19,6 @@ from functools import cached_property
 from typing import Any, NamedTuple
 
 from podlaw.analysis.comparison import ChangedStatement
-from podlaw.engine.values.grouping import grouped
 from podlaw.engine.verdict import Outcome, RuleReference
 from podlaw.manifests.objects.delivery import is_helm_hook
 from podlaw.manifests.problems.empty_amounts import documents_as_applied
@@ -165,11 +164,13 @@ def compare_runs(old: Run, new: Run) -> Comparison:
 
 def _pair(old: Iterable[Answer], new: Iterable[Answer]) -> Iterator[tuple[Answer, Answer]]:
     """Yield the old and new answer about each object. They go by label, because a chart can differ between the runs."""
-    unpaired = grouped(new, key=lambda answer: answer.label)
+    unpaired: dict[str, deque[Answer]] = defaultdict(deque)
+    for answer in new:
+        unpaired[answer.label].append(answer)
 
     for answer in old:
         if unpaired[answer.label]:
-            yield answer, unpaired[answer.label].pop(0)
+            yield answer, unpaired[answer.label].popleft()
         elif answer.subject.kind not in KINDS:  # such as a Service, which has an answer only if it has findings
             yield answer, _without_findings(answer)
 
