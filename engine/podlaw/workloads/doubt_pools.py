@@ -13,7 +13,10 @@ from typing import Final
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.units.contents import DoubtfulConstraints
 from podlaw.manifests.units.state import OBJECT_INPUTS
-from podlaw.workloads.trials import Trials, read_usage
+from podlaw.manifests.units.subjects import reset_usage
+from podlaw.workloads.range_defaults import RangeDefaults
+from podlaw.workloads.trial_failures import read_usage
+from podlaw.workloads.trials import Trial, Trials
 
 _MAX_CONSTRAINTS: Final = 256
 """A request takes no more LimitRanges than this."""
@@ -21,21 +24,23 @@ _MAX_CONSTRAINTS: Final = 256
 _Pool = list[DoubtfulConstraints]
 
 
-def drop_cleared(trials: Trials, doubts: Sequence[DoubtfulConstraints]) -> list[DoubtfulConstraints]:
+def drop_cleared(
+    trials: Trials, defaults: RangeDefaults, doubts: Sequence[DoubtfulConstraints]
+) -> list[DoubtfulConstraints]:
     """Return those doubts that no pool clears, so that each needs a trial of its own."""
-    cleared = {doubt for pool in _form_pools(trials, doubts) for doubt in _find_cleared(trials, pool)}
+    cleared = {doubt for pool in _form_pools(trials, defaults, doubts) for doubt in _find_cleared(trials, pool)}
     return [doubt for doubt in doubts if doubt not in cleared]
 
 
-def _form_pools(trials: Trials, doubts: Iterable[DoubtfulConstraints]) -> Iterable[_Pool]:
+def _form_pools(trials: Trials, defaults: RangeDefaults, doubts: Iterable[DoubtfulConstraints]) -> Iterable[_Pool]:
     """Group the doubts that give the same defaults to the same workloads, beside the same other objects."""
     pools = defaultdict(list)
     for doubt in doubts:
         is_unknown = not doubt.constraints or any(item.unknown_resources for item in doubt.constraints)
-        if is_unknown or any(map(read_usage, doubt.constraints)) or trials.find_occupied_namespace(doubt.constraints):
+        if is_unknown or any(map(read_usage, doubt.constraints)) or trials.find_namespace_in_use(doubt.constraints):
             continue  # the usage of a quota would be lost in a pool
-        if defaults := trials.find_defaults(doubt.namespace, doubt.constraints):
-            pools[defaults, frozenset(doubt.places), *doubt.quota_users].append(doubt)
+        if amounts := defaults.find(trials, doubt.namespace, doubt.constraints):
+            pools[amounts, frozenset(doubt.places), *doubt.quota_users].append(doubt)
     return pools.values()
 
 
@@ -59,4 +64,18 @@ def _passes(trials: Trials, pool: _Pool) -> bool:
     namespace, places, users = pool[0].namespace, pool[0].places, pool[0].quota_users  # the same in the whole pool
     own = [item for item in trials.unit.subjects if item.namespace == namespace and item.place in places]
     others = [item for item in users if item.kind not in OBJECT_INPUTS or item.place not in places]
-    return trials.admits_all(namespace, own + others, constraints)
+    return _admits_all(trials.prepare(namespace, own + others, map(reset_usage, constraints)))
+
+
+def _admits_all(trial: Trial) -> bool:
+    """Whether all objects certainly pass, alone and together."""
+    answers = []
+    for subject in trial.documents.subjects:  # one at a time, so that the first rejection ends the work
+        answer = trial.evaluate_one(subject)
+        if answer.verdict is None or answer.refused:  # it is malformed, or rejected
+            return False
+        answers.append(answer)
+    if not trial.documents.state.quotas:
+        return True
+    total = trial.add_up(answers)
+    return not total.adds_doubt() and total.describe_shortage() is None

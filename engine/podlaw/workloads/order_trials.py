@@ -16,6 +16,7 @@ from podlaw.manifests.units.subjects import LIMIT_RANGE, Subject
 from podlaw.messages.responses.findings import labelled
 from podlaw.workloads.answer import Answer, Ask
 from podlaw.workloads.namespace_findings import is_shortage
+from podlaw.workloads.range_defaults import RangeDefaults
 from podlaw.workloads.scopes import select_namespaces
 from podlaw.workloads.trials import Trials
 
@@ -61,11 +62,12 @@ def list_competitors(answers: Iterable[Answer], documents: Documents, ask: Ask) 
     """Return the name of each LimitRange that may set other defaults if it comes first, with its namespaces."""
     units = {unit.name: unit for unit in documents.units}
     samples = {(answer.unit, answer.subject.namespace): answer for answer in answers if len(answer.limit_ranges) > 1}
-    trials_of = cache(lambda unit, kubernetes: Trials(units[unit], kubernetes, ask, defaults={}))
+    trials_of = cache(lambda unit, kubernetes: Trials(units[unit], kubernetes, ask))
+    defaults = RangeDefaults()
     competitors = defaultdict(set)
     for (unit, namespace), answer in samples.items():
         kubernetes = answer.version.minor if answer.version else ""
-        if trials_of(unit, kubernetes).order_matters(namespace, answer.limit_ranges):
+        if defaults.order_matters(trials_of(unit, kubernetes), namespace, answer.limit_ranges):
             for limit_range in answer.limit_ranges[1:]:
                 competitors[_name_of(limit_range)].add(namespace)
     return competitors

@@ -9,6 +9,7 @@ from collections import Counter
 from collections.abc import Iterator
 from enum import Enum, auto
 from functools import cached_property
+from itertools import filterfalse
 from typing import Final, NamedTuple
 
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
@@ -39,6 +40,7 @@ class Difference(NamedTuple):
 
     target: DeployedFolder
     contents: list[Content]
+    doubtful_contents: list[Content]  # without the charts that another deployer installs as they were rendered
     unapplied: list[str]  # the settings of the deployer that podlaw has not applied, such as `valuesFrom`
     scope: Scope
     reason: str  # for messages
@@ -69,7 +71,14 @@ class Differences:
         contents = self._reach.list_contents(target)
         unapplied = unapplied_settings(target, contents)
         reason = f"podlaw does not apply {', '.join(unapplied) or 'its values'}"
-        return Difference(target, contents, unapplied, self._choose_scope(target, contents, set(unapplied)), reason)
+        scope = self._choose_scope(target, contents, set(unapplied))
+        doubtful = list(filterfalse(self._is_deployed_as_read, contents)) if scope is Scope.OTHER_VALUES else contents
+        return Difference(target, contents, doubtful, unapplied, scope, reason)
+
+    def _is_deployed_as_read(self, chart: Content) -> bool:
+        """Whether another deployer gives a chart the values that it was rendered with."""
+        targets = (target for target in self._reach.targets if target.folder == chart.path)
+        return any(not applied_settings.has_other_values(chart.settings, target) for target in targets)
 
     def _choose_scope(self, target: DeployedFolder, contents: list[Content], unapplied: set[str]) -> Scope:
         """Return the widest scope that one of the unapplied settings has."""
