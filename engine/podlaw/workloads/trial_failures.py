@@ -37,20 +37,20 @@ class FailureFinder:
 
     def find_shortage(self, namespace: str, objects: Sequence[Subject], constraints: Sequence[Subject]) -> str | None:
         """Return how the quotas lack room for all objects together."""
-        unused = list(map(reset_usage, constraints))  # the usage that a quota reports may include these objects
-        in_use = self._trials.find_namespace_in_use(constraints)
-        key = tuple(map(_key_of_demand, objects)), key_of_constraints(unused), in_use
+        emptied = list(map(reset_usage, constraints))  # the usage that a quota reports may include these objects
+        namespace_in_use = self._trials.find_namespace_in_use(constraints)
+        key = tuple(map(_key_of_demand, objects)), key_of_constraints(emptied), namespace_in_use
         if key in self._passed_together:
             return None
 
         # Running Pods still take room. Their usage is listed under their namespace, so the trial takes place there.
-        trial = self._trials.prepare(in_use or namespace, objects, unused)
-        if in_use:
+        trial = self._trials.prepare(namespace_in_use or namespace, objects, emptied)
+        if namespace_in_use:
             trial.documents.state.used_by_replacements = self._trials.unit.state.used_by_replacements
         answers = list(trial.evaluate_each())
-        for answer in answers:
+        for answer in answers:  # this spares `find_rejection` their trials
             if not answer.refused and not answer.why_not_checked:
-                self._passed_alone.add(_key_of_admission(answer.subject, unused))
+                self._passed_alone.add(_key_of_admission(answer.subject, emptied))
 
         shortage = trial.add_up(answers).describe_shortage()
         if shortage is None:

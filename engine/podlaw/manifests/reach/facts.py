@@ -18,7 +18,9 @@ from podlaw.manifests.problems.missing_constraints import EVERYWHERE, may_be_sam
 from podlaw.manifests.problems.variables import VARIABLE
 from podlaw.manifests.reach.clusters import are_apart
 from podlaw.manifests.reach.folder_names import split_path, words_in
-from podlaw.manifests.reach.positions import Constraint, Layout, Position, Workloads, are_disjoint
+from podlaw.manifests.reach.groups import Group
+from podlaw.manifests.reach.layout import Layout
+from podlaw.manifests.reach.positions import Constraint, Position, are_disjoint
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import ObjectKey, Subject
 
@@ -26,7 +28,7 @@ from podlaw.manifests.units.subjects import ObjectKey, Subject
 class Reach:
     """Says which constraints could reach which workloads. It keeps both by the namespace of their position."""
 
-    def __init__(self, constraints: Iterable[Constraint], workloads: Iterable[Workloads], layout: Layout) -> None:
+    def __init__(self, constraints: Iterable[Constraint], workloads: Iterable[Group], layout: Layout) -> None:
         self.layout = layout
         self.constraints: dict[str, list[Constraint]] = defaultdict(list)
         self._certain_clusters: dict[Hashable, set[str]] = defaultdict(set)
@@ -41,7 +43,7 @@ class Reach:
         self._variants = cache(self._find_variants)
         self._definitions = cache(_list_definitions)
 
-    def could_reach(self, position: Position, file: str, workloads: Workloads) -> bool:
+    def could_reach(self, position: Position, file: str, workloads: Group) -> bool:
         """Whether no fact keeps a constraint in a file from some workloads."""
         other = workloads.position
         namespaces = position.namespace, other.namespace
@@ -53,7 +55,7 @@ class Reach:
             return False
         return file in self.layout.common_files or not self.are_units_apart(position, other)
 
-    def may_meet(self, podless: Workloads, workloads: Workloads) -> bool:
+    def may_meet(self, podless: Group, workloads: Group) -> bool:
         """Whether no fact keeps some objects without Pods, such as autoscalers, from some workloads."""
         unit = podless.position.unit
         path = podless.subjects[0].file if unit.name in self.layout.plain_file_units else unit.name
@@ -90,7 +92,7 @@ class Reach:
                     return True
         return False
 
-    def _find_candidates(self, workloads: Workloads) -> list[Constraint]:
+    def _find_candidates(self, workloads: Group) -> list[Constraint]:
         """Return the constraints that some workloads could get, including those that they have got."""
         namespace = workloads.position.namespace
         is_known = namespace != EVERYWHERE and not VARIABLE.search(namespace)
@@ -98,14 +100,14 @@ class Reach:
         nearby = (constraint for name in namespaces for constraint in self.constraints.get(name, ()))
         return [constraint for constraint in nearby if self._is_candidate(constraint, workloads)]
 
-    def _is_candidate(self, constraint: Constraint, workloads: Workloads) -> bool:
+    def _is_candidate(self, constraint: Constraint, workloads: Group) -> bool:
         if not self.could_reach(constraint.position, constraint.subject.file, workloads):
             return False
         if workloads.has_got(constraint):
             return True
         return not self._is_replaced(constraint, workloads) and not self._is_paired(constraint, workloads)
 
-    def _is_replaced(self, constraint: Constraint, workloads: Workloads) -> bool:
+    def _is_replaced(self, constraint: Constraint, workloads: Group) -> bool:
         """Whether the user has let an applied constraint of its name win. The order within a folder says nothing."""
         subject = constraint.subject
         if constraint.position.namespace not in (workloads.namespace, EVERYWHERE):
@@ -120,16 +122,16 @@ class Reach:
                 return any(other.place == applied.place for other in constraint.position.unit.subjects)
         return False
 
-    def _is_paired(self, constraint: Constraint, workloads: Workloads) -> bool:
+    def _is_paired(self, constraint: Constraint, workloads: Group) -> bool:
         """Whether a variant that is named like a constraint has got it."""
         return any(variant.has_got(constraint) for variant in self._list_variants_like(constraint.path, workloads))
 
-    def _list_variants_like(self, path: str, workloads: Workloads) -> list[Workloads]:
+    def _list_variants_like(self, path: str, workloads: Group) -> list[Group]:
         """Return the variants that share a name like ``prd`` with a path, if the workloads lack that name."""
         names = set(split_path(path)) - words_in(workloads.position.unit.name)
         return [one for one in self._variants(workloads) if names.intersection(split_path(one.position.unit.name))]
 
-    def _find_variants(self, workloads: Workloads) -> list[Workloads]:
+    def _find_variants(self, workloads: Group) -> list[Group]:
         """Return the same workloads in the units beside their own: for ``web/test``, those in ``web/prd``."""
         unit = workloads.position.unit
         keys = {subject.object_key for subject in workloads.subjects}

@@ -40,7 +40,8 @@ def report_deployer_gaps(deployed: Deployed) -> set[Path]:
                 to_report += reached.objects
 
         if to_report:
-            add_gap_notice(deployer, differences[0].reason, to_report, deployed.reader.settings)
+            reason = differences[0].reason  # it is needed for a HelmRelease, which has only one target
+            add_gap_notice(deployer, reason, to_report, deployed.reader.settings)
             files.update(changed.file for changed in to_report)
     return files
 

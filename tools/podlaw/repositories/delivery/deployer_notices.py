@@ -17,7 +17,7 @@ from podlaw.repositories.inputs.settings import Settings
 
 
 def add_gap_notice(deployer: Deployer, reason: str, objects: Sequence[PossiblyChanged], settings: Settings) -> None:
-    """Say that a deployer may change some objects. ``reason`` is for one whose notice does not explain that."""
+    """Say that a deployer may change some objects. ``reason`` is used unless its old notice has a better one."""
     subject, unit = deployer.subject, deployer.content.unit
     if is_helm_release(subject) and not text_at(subject.value, "spec", "targetNamespace"):
         # It installs into its own namespace, which whoever deploys the HelmRelease can change.
@@ -26,7 +26,7 @@ def add_gap_notice(deployer: Deployer, reason: str, objects: Sequence[PossiblyCh
     old = next((notice for notice in unit.unchecked if notice.title == subject.title and notice.gap is None), None)
     if old is None or is_helm_release(subject):  # the notice of a HelmRelease is the same whatever the reason
         text = f"{reason}: pipe `helm template` to `-f -`"
-        known_clusters = set()
+        known_clusters: set[str] = set()  # it may go to any
     else:
         text = old.text
         known_clusters = {target.cluster for target in deployer.targets}
