@@ -13,6 +13,7 @@ from podlaw.engine.checker.rules import ANY_FIELD, NO_ANSWER
 from podlaw.engine.compiler import NEEDS, SoundPolicy
 from podlaw.engine.loading.plain_data import meaning
 from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.rule_tree import Example, Rule, Source
 from podlaw.engine.syntax.types import innermost
 from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
@@ -113,13 +114,8 @@ class Influences:
         question = next((question for question in self._tree.policy.questions if question.name == question_name), None)
         running = {self._numbers[source.rule.place] for source in self._tree.sources("", question, operation)}
 
-        influencing: set[int] = set()
-        waiting = running & {number, *self._measured, *self._find_writers({NO_ANSWER, *expected})}
-        while waiting:
-            influencing |= waiting
-            touched = {name for rule_number in waiting for name in self._rules[rule_number].touched}
-            waiting = (self._find_writers(touched) & running) - influencing
-        return frozenset(influencing)
+        direct = running & {number, *self._measured, *self._find_writers({NO_ANSWER, *expected})}
+        return frozenset(reached(direct, lambda rule: running & self._find_writers(self._rules[rule].touched)))
 
     def _find_writers(self, names: Collection[tuple[str, str]]) -> set[int]:
         return {writer for name in names for writer in self._writers.get(name, ())}
