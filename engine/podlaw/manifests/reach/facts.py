@@ -10,7 +10,7 @@ clusters       they go to Flux clusters that each have a bootstrap Kustomization
 """
 
 from collections import defaultdict
-from collections.abc import Hashable, Iterable
+from collections.abc import Hashable, Iterable, Sequence
 from functools import cache
 
 from podlaw.engine.values.grouping import grouped
@@ -19,7 +19,7 @@ from podlaw.manifests.problems.variables import VARIABLE
 from podlaw.manifests.reach.clusters import are_apart
 from podlaw.manifests.reach.folder_names import split_path, words_in
 from podlaw.manifests.reach.groups import Group
-from podlaw.manifests.reach.layout import Layout
+from podlaw.manifests.reach.layout import Layout, origin_of
 from podlaw.manifests.reach.positions import Constraint, Position, are_disjoint
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import ObjectKey, Subject
@@ -78,6 +78,17 @@ class Reach:
             return True
         in_other_clusters = are_apart(first.clusters, second.clusters, self.layout.deployments.are_different)
         return in_other_clusters or self._share_object(first, second)
+
+    def are_apart_by_guess(self, candidate: Constraint, added: Sequence[Subject], workloads: Group) -> bool:
+        """Whether only a guess about clusters or namespaces has kept a candidate and its companions from workloads."""
+        deployments, first, second = self.layout.deployments, candidate.position, workloads.position
+        # A unit has the clusters that podlaw has assumed, and a position only the proven ones.
+        are_assumed_apart = are_apart(first.unit.clusters, second.unit.clusters)
+        if are_assumed_apart and not are_apart(first.clusters, second.clusters, deployments.seem_different):
+            return True
+        # They were evaluated in different namespaces, but may meet in the `targetNamespace` of either.
+        has_target = any(origin_of(one) in deployments.target_namespaces for one in (*workloads.subjects, *added))
+        return has_target and any(subject.namespace not in (workloads.namespace, EVERYWHERE) for subject in added)
 
     def _share_object(self, first: Position, second: Position) -> bool:
         """Whether two units would define the same object, if an object without a namespace joined the other."""

@@ -28,7 +28,7 @@ def list_combinations(workloads: Group, neighbors: Sequence[Group], podless: Seq
 
 def _choose_podless(workloads: Group, podless: Sequence[Group]) -> Iterator[tuple[Group, ...]]:
     """Yield the sets of podless objects that may be deployed together: one for each environment that they name."""
-    # An autoscaler can also lower the need, so the first set has none of other units.
+    # An autoscaler can also lower the need, so the worst case may be the one without the objects of other units.
     yield tuple(group for group in podless if group.position.unit is workloads.position.unit)
 
     named = dict.fromkeys(group.position.environments for group in podless if group.position.environments)
