@@ -42,6 +42,7 @@ def list_constraint_sets(workloads: Group, reach: Reach) -> Iterator[ConstraintS
 
 
 def _list_two_sets_each(workloads: Group, reach: Reach) -> Iterator[tuple[Constraint, list[Subject]]]:
+    """Yield each candidate with the applied constraints, and without them. Of two namesakes, the first counts."""
     candidates = reach.candidates(workloads)
     by_place = {candidate.subject.place: candidate for candidate in candidates}
     applied = [subject for subject in workloads.applied if subject.place in by_place]  # no fact rules them out

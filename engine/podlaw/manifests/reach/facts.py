@@ -7,10 +7,13 @@ pairing        a variant of the unit has got it by name: ``limits/prd`` goes wit
 environments   whole names in their paths give different environments, as in ``web/dev`` and ``limits/prod``
 replacement    the user has passed another constraint of the same kind and name, which wins
 clusters       they go to Flux clusters that each have a bootstrap Kustomization, or to different destinations
+
+A *unit* is a chart, an overlay or a set of plain files. A ``Position`` says where an object of a unit is deployed, and
+a ``Group`` holds the workloads at one position.
 """
 
 from collections import defaultdict
-from collections.abc import Hashable, Iterable, Sequence
+from collections.abc import Hashable, Iterable
 from functools import cache
 
 from podlaw.engine.values.grouping import grouped
@@ -19,7 +22,7 @@ from podlaw.manifests.problems.variables import VARIABLE
 from podlaw.manifests.reach.clusters import are_apart
 from podlaw.manifests.reach.folder_names import split_path, words_in
 from podlaw.manifests.reach.groups import Group
-from podlaw.manifests.reach.layout import Layout, origin_of
+from podlaw.manifests.reach.layout import Layout
 from podlaw.manifests.reach.positions import Constraint, Position, are_disjoint
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import ObjectKey, Subject
@@ -43,23 +46,25 @@ class Reach:
         self._variants = cache(self._find_variants)
         self._definitions = cache(_list_definitions)
 
-    def could_reach(self, position: Position, file: str, workloads: Group) -> bool:
-        """Whether no fact keeps a constraint in a file from some workloads."""
+    def could_reach(self, position: Position, file: str | None, workloads: Group) -> bool:
+        """Whether no fact keeps an object from some workloads. The ``file`` matters only for a constraint."""
         other = workloads.position
         namespaces = position.namespace, other.namespace
         if EVERYWHERE not in namespaces and not may_be_same(*namespaces):
             return False
-        if file in self.layout.picked_files:
+        if file in self.layout.picked_files:  # the user has named it for all units and environments
             return True
         if are_disjoint(position.environments, other.environments):
             return False
-        return file in self.layout.common_files or not self.are_units_apart(position, other)
+        is_for_all_units = file in self.layout.common_files
+        return is_for_all_units or not self.are_units_apart(position, other)
 
     def may_meet(self, podless: Group, workloads: Group) -> bool:
         """Whether no fact keeps some objects without Pods, such as autoscalers, from some workloads."""
         unit = podless.position.unit
         path = podless.subjects[0].file if unit.name in self.layout.plain_file_units else unit.name
-        return self.could_reach(podless.position, "", workloads) and not self._list_variants_like(path, workloads)
+        is_for_other_variant = bool(self._list_variants_like(path, workloads))
+        return not is_for_other_variant and self.could_reach(podless.position, None, workloads)
 
     def comes_with(self, constraint: Constraint, position: Position) -> bool:
         """Whether a constraint is certainly deployed wherever the object at a position is."""
@@ -79,22 +84,11 @@ class Reach:
         in_other_clusters = are_apart(first.clusters, second.clusters, self.layout.deployments.are_different)
         return in_other_clusters or self._share_object(first, second)
 
-    def are_apart_by_guess(self, candidate: Constraint, added: Sequence[Subject], workloads: Group) -> bool:
-        """Whether only a guess about clusters or namespaces has kept a candidate and its companions from workloads."""
-        deployments, first, second = self.layout.deployments, candidate.position, workloads.position
-        # A unit has the clusters that podlaw has assumed, and a position only the proven ones.
-        are_assumed_apart = are_apart(first.unit.clusters, second.unit.clusters)
-        if are_assumed_apart and not are_apart(first.clusters, second.clusters, deployments.seem_different):
-            return True
-        # They were evaluated in different namespaces, but may meet in the `targetNamespace` of either.
-        has_target = any(origin_of(one) in deployments.target_namespaces for one in (*workloads.subjects, *added))
-        return has_target and any(subject.namespace not in (workloads.namespace, EVERYWHERE) for subject in added)
-
     def _share_object(self, first: Position, second: Position) -> bool:
         """Whether two units would define the same object, if an object without a namespace joined the other."""
         smaller_unit, larger_unit = sorted((self._definitions(first.unit), self._definitions(second.unit)), key=len)
         namespaces = {first.namespace, second.namespace}
-        interchangeable = {*namespaces, "default"} if EVERYWHERE in namespaces else set()
+        interchangeable = {*namespaces, "default"} if EVERYWHERE in namespaces else set()  # see `_list_definitions`
         for (kind, namespace, name), subject in smaller_unit.items():
             possible_namespaces = interchangeable if namespace in interchangeable else {namespace}
             for other_namespace in possible_namespaces:
@@ -119,28 +113,28 @@ class Reach:
         return not self._is_replaced(constraint, workloads) and not self._is_paired(constraint, workloads)
 
     def _is_replaced(self, constraint: Constraint, workloads: Group) -> bool:
-        """Whether the user has let an applied constraint of its name win. The order within a folder says nothing."""
-        subject = constraint.subject
+        """Whether the user has chosen another constraint of the same kind and name for some workloads."""
+        loser = constraint.subject
         if constraint.position.namespace not in (workloads.namespace, EVERYWHERE):
             return False  # they would meet in another namespace than that of the applied ones
-        for applied in workloads.applied:
-            if (applied.kind, applied.name) != (subject.kind, subject.name):
+        for winner in workloads.applied:
+            if (winner.kind, winner.name) != (loser.kind, loser.name):
                 continue
-            if subject.file in self.layout.picked_files or applied.file in self.layout.picked_files:
+            if loser.file in self.layout.picked_files or winner.file in self.layout.picked_files:
                 return True
-            is_from_folder = applied.source is not None and applied.source.is_discovered
-            if applied.namespace == subject.namespace and (applied.file == subject.file or not is_from_folder):
-                return any(other.place == applied.place for other in constraint.position.unit.subjects)
+            if winner.namespace == loser.namespace and _is_order_chosen(winner, loser):
+                # The later of two namesakes wins, but only within one unit.
+                return any(subject.place == winner.place for subject in constraint.position.unit.subjects)
         return False
 
     def _is_paired(self, constraint: Constraint, workloads: Group) -> bool:
-        """Whether a variant that is named like a constraint has got it."""
+        """Whether a constraint belongs to another variant, as ``limits/prd`` does if ``web/prd`` gets it."""
         return any(variant.has_got(constraint) for variant in self._list_variants_like(constraint.path, workloads))
 
     def _list_variants_like(self, path: str, workloads: Group) -> list[Group]:
-        """Return the variants that share a name like ``prd`` with a path, if the workloads lack that name."""
-        names = set(split_path(path)) - words_in(workloads.position.unit.name)
-        return [one for one in self._variants(workloads) if names.intersection(split_path(one.position.unit.name))]
+        """For the path ``limits/prd`` and the workloads of ``web/test``, return the same workloads in ``web/prd``."""
+        foreign = set(split_path(path)) - words_in(workloads.position.unit.name)  # "limits" and "prd"
+        return [one for one in self._variants(workloads) if foreign.intersection(split_path(one.position.unit.name))]
 
     def _find_variants(self, workloads: Group) -> list[Group]:
         """Return the same workloads in the units beside their own: for ``web/test``, those in ``web/prd``."""
@@ -154,7 +148,14 @@ class Reach:
         ]
 
 
+def _is_order_chosen(first: Subject, second: Subject) -> bool:
+    """Whether the user has put two objects in order, in one file or with ``-f``. The order in a folder says nothing."""
+    is_found_in_folder = first.source is not None and first.source.is_discovered
+    return first.file == second.file or not is_found_in_folder
+
+
 def _list_definitions(unit: Documents) -> dict[ObjectKey, Subject]:
+    """Return the objects of a unit. One without a namespace is listed under the guessed one, usually ``default``."""
     return {subject.object_key: subject for subject in unit.subjects}
 
 
@@ -165,4 +166,5 @@ def _differ_in_one_name(path: str, other: str) -> bool:
 
 def _is_same_plain_object(first: Subject, second: Subject) -> bool:
     """Whether both are one object of a plain file, which podlaw has copied to each cluster that it guessed."""
-    return first.place == second.place and first.source is not None and first.source.origin is None
+    is_from_plain_file = first.source is not None and first.source.origin is None  # only a rendering has an origin
+    return is_from_plain_file and first.place == second.place

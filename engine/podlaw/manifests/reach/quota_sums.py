@@ -1,8 +1,10 @@
-"""Plans which objects a trial adds up against a quota. Each such set of objects is a *sum*.
+"""Plans which objects a *trial* adds up, to find out whether a quota has room for them. Each such set is a *sum*.
 
 Suppose that the charts ``web`` and ``api`` may share a quota. The *wide* sum for ``web`` has the objects of both. That
 for ``api`` would be the same, and one shortage is enough to fail the run. So ``api`` gets a *narrow* sum instead, with
 only what certainly goes with it. Otherwise, the time would grow with the square of the number of charts.
+
+If ``api`` has variants, such as ``api:dev`` and ``api:prod``, there is one sum, or ``Combination``, for each.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -26,9 +28,9 @@ class QuotaSums:
         candidate = constraints.candidate
         podless = self._users.list_podless(workloads, candidate)
         certain = self._users.list_certain_neighbors(workloads, candidate)
-        # A quota that is new to these workloads may be new to others too.
-        has_new_quota = any(subject.kind == QUOTA for subject in (candidate.subject, *constraints.added))
-        neighbors = self._users.list_possible_neighbors(workloads, candidate) if has_new_quota else certain
+        # A quota that only could reach these workloads could reach others too.
+        is_about_quota = any(subject.kind == QUOTA for subject in (candidate.subject, *constraints.added))
+        neighbors = self._users.list_possible_neighbors(workloads, candidate) if is_about_quota else certain
 
         wide = list_combinations(workloads, neighbors, podless)
         if self._record_if_new(wide, constraints.members):
@@ -36,7 +38,10 @@ class QuotaSums:
         return list_combinations(workloads, certain, _select_related(podless, workloads))
 
     def plan_with_strays(self, workloads: Group) -> Iterator[tuple[list[Group], list[Combination]]]:
-        """Yield *strays* and their sums: objects without Pods that may use an applied quota, but were not counted."""
+        """Yield the *strays* of some workloads, and the sums that include them.
+
+        A stray, such as an autoscaler in another chart, may use the quota of the workloads, but was not counted.
+        """
         quotas = self._users.list_applied_quotas(workloads)
         podless = dict.fromkeys(group for quota in quotas for group in self._users.list_podless(workloads, quota))
         if not podless:
@@ -45,19 +50,22 @@ class QuotaSums:
         strays = _select_strays(podless, workloads, neighbors)
         counted = [group for group in podless if group not in strays]
 
-        # Strays without a namespace get other advice than the rest, so they join in a second step.
+        # Those without a namespace join last: if only they cause a shortage, the user is asked to name a namespace.
         placed = [group for group in strays if not group.is_unplaced]
         unplaced = [group for group in strays if group.is_unplaced]
         if placed:
-            yield placed, self._plan_both_widths(workloads, neighbors, counted + placed)
+            yield placed, self._plan_including(counted + placed, workloads, neighbors)
         if unplaced:
-            yield unplaced, self._plan_both_widths(workloads, neighbors, counted + placed + unplaced)
+            yield unplaced, self._plan_including(counted + placed + unplaced, workloads, neighbors)
 
-    def _plan_both_widths(self, workloads: Group, neighbors: list[Group], podless: list[Group]) -> list[Combination]:
-        """Return the narrow sums in any case: a wide one says nothing about strays if it fails without them too."""
+    def _plan_including(self, podless: list[Group], workloads: Group, neighbors: list[Group]) -> list[Combination]:
+        """Return the sums without any neighbors, and the wide sums unless they are planned already."""
         wide = list_combinations(workloads, neighbors, podless)
-        narrow = list_combinations(workloads, [], _select_related(podless, workloads))
-        return list(dict.fromkeys(wide + narrow)) if self._record_if_new(wide, workloads.applied) else narrow
+        # The neighbors alone may exceed the quota, and so hide that the strays do too.
+        without_neighbors = list_combinations(workloads, [], _select_related(podless, workloads))
+        if self._record_if_new(wide, workloads.applied):
+            return list(dict.fromkeys(wide + without_neighbors))
+        return without_neighbors
 
     def _record_if_new(self, sums: Iterable[Combination], constraints: Sequence[Subject]) -> bool:
         """Record some sums, and return whether any has not been planned under these constraints before."""
