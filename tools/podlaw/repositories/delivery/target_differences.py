@@ -52,13 +52,6 @@ class Difference(NamedTuple):
         return list_relevant(content)
 
 
-class _ObjectKey(NamedTuple):
-    cluster: str
-    namespace: str
-    kind: str
-    name: str
-
-
 class Differences:
     """Compares the targets of all deployers with their contents."""
 
@@ -94,17 +87,17 @@ class Differences:
         return Scope.PATCHED if has_failed or unapplied & _PATCHES else Scope.NOTHING
 
     @cached_property
-    def _copy_counts(self) -> Counter[_ObjectKey]:
+    def _copy_counts(self) -> Counter[tuple[str, ...]]:
         """How often each object is deployed. A deployer that was read twice, as in two overlays, counts once."""
         deployers = self._reach.deployers
         distinct = {(deployer.subject.object_key, target) for deployer in deployers for target in deployer.targets}
         return Counter(key for _deployer, target in distinct for key in self._list_keys(target))
 
-    def _list_keys(self, target: DeployedFolder) -> Iterator[_ObjectKey]:
+    def _list_keys(self, target: DeployedFolder) -> Iterator[tuple[str, ...]]:
         for content in self._reach.list_contents(target):
             for subject in content.subjects:
                 namespace = _as_possibly_changed(subject, content, target).namespace
-                yield _ObjectKey(target.cluster, namespace, subject.kind, subject.name)
+                yield target.cluster, namespace, subject.kind, subject.name
 
     def find_possibly_changed(self, difference: Difference) -> list[PossiblyChanged]:
         """Return the objects of a target that may differ, each in the namespace that it is deployed to."""
