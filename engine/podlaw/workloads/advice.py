@@ -3,9 +3,8 @@
 If one Pod needs a maximum of 2Gi and another 4Gi, both are advised to raise it to 4Gi.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Hashable, Iterable, Sequence
 from fractions import Fraction
-from typing import NamedTuple
 
 from podlaw.engine.values.functions import quantity_of
 from podlaw.messages.responses.fix_notes import set_alternative
@@ -14,25 +13,16 @@ from podlaw.workloads.answer import Answer
 from podlaw.workloads.places import add_places
 
 
-class FieldKey(NamedTuple):
-    """A field in a file, and whether a step sets or removes it."""
-
-    file: str
-    line: int
-    column: int
-    path: str
-    is_removed: bool
-
-
 def size_of(amount: str) -> Fraction:
     """Return the value by which amounts are ordered; 0 for a text that is not a quantity."""
     quantity = quantity_of(amount)
     return Fraction(0 if quantity is None else quantity.exact)
 
 
-def field_key(step: pb.AlternativeStep) -> FieldKey:
+def field_key(step: pb.AlternativeStep) -> Hashable:
     """Return a key that is equal for all steps that set the same field, or that remove it."""
-    return FieldKey(step.place.file, step.place.line, step.place.column, step.path, is_removed=not step.after)
+    is_removed = not step.after
+    return step.place.file, step.place.line, step.place.column, step.path, is_removed
 
 
 def limit_steps(findings: Iterable[pb.Finding]) -> list[pb.AlternativeStep]:

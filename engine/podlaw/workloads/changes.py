@@ -32,6 +32,8 @@ from podlaw.workloads.versions import compare_messages
 
 _NamespaceRule = tuple[str, str, str]
 """Identifies a rejection of a whole namespace in both runs: its unit, its namespace, and the name of its finding."""
+_Shortage = tuple[str, str | None]
+"""The key of a quota that lacks room, and the title of a Helm hook, which runs at another time than the rest."""
 
 
 class Run(NamedTuple):
@@ -39,13 +41,6 @@ class Run(NamedTuple):
 
     documents: Documents
     answers: Sequence[Answer]
-
-
-class _Shortage(NamedTuple):
-    """The key of a quota that lacks room. A Helm hook runs at another time than the rest, so it has its own."""
-
-    key: str
-    hook: str | None
 
 
 @dataclass(frozen=True)
@@ -218,6 +213,6 @@ def _measure_shortages(answers: Iterable[Answer]) -> dict[tuple[str, str], Count
         hook = subject.title if is_helm_hook((subject.owner or subject).value) else None
         if not answer.may_count_twice:
             for warning in answer.warnings:
-                amounts = {_Shortage(key, hook): amount for key, amount in measure_lacking_quota(warning).items()}
+                amounts = {(key, hook): amount for key, amount in measure_lacking_quota(warning).items()}
                 lacking[answer.unit, subject.namespace] |= Counter(amounts)
     return lacking

@@ -86,7 +86,7 @@ def _expand_workload(kind: ObjectKind, workload: Subject) -> Iterator[Subject]:
         common_owner = replace(owner, value=_without_templates(workload.value, groups))
         for group, template in zip(groups, templates, strict=True):
             group_owner = _count_pods(replace(common_owner, template=template), kind, group)
-            yield from _create_pod_and_claims(kind, group, template, workload, group_owner)
+            yield from _create_pod_and_claims(kind, group, workload, group_owner)
     except ShapeError as error:
         broken = Subject(POD, workload.value, workload.place, workload.namespace, owner, str(error))
         yield replace(broken, file=workload.file, line=workload.line)
@@ -120,9 +120,7 @@ def _count_pods(owner: Owner, kind: ObjectKind, group: PodGroup) -> Owner:
     return replace(owner, replicas=replicas, missing=missing_replicas, group=group.name, unready=unready)
 
 
-def _create_pod_and_claims(
-    kind: ObjectKind, group: PodGroup, template: dict[str, Any], workload: Subject, owner: Owner
-) -> Iterator[Subject]:
+def _create_pod_and_claims(kind: ObjectKind, group: PodGroup, workload: Subject, owner: Owner) -> Iterator[Subject]:
     """Yield the first Pod of a template, and the claims created with it."""
     name = workload.stored_name
     if not name:
@@ -135,11 +133,11 @@ def _create_pod_and_claims(
     pod_name = controlled.names.get("name", f"{name}-0")
     claims = _create_claims(workload, group, pod_name) if group.keys("claims") else []
     pod = {
-        **_select_unknown(template, "Pod"),
+        **_select_unknown(owner.template, "Pod"),
         "apiVersion": "v1",
         "kind": POD,
-        "metadata": _create_metadata(template, controlled, workload),
-        "spec": _with_volumes(checked_at(template, "spec"), claims),
+        "metadata": _create_metadata(owner.template, controlled, workload),
+        "spec": _with_volumes(checked_at(owner.template, "spec"), claims),
     }
     pod = without_empty_overhead(pod)
 
