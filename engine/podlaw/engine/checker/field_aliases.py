@@ -16,22 +16,12 @@ field, so its aliases keep what the author wrote.
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import cache, cached_property
-from typing import NamedTuple
 
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import Fill
 from podlaw.engine.syntax.field_paths import FieldAtPath, FieldName, list_field_paths
 from podlaw.engine.syntax.types import QUANTITIES, QUANTITY
-
-
-class _Precedence(NamedTuple):
-    """The sort key that puts the main field first. False sorts before true."""
-
-    keeps_written_value: bool  # `container.writtenLimits` comes after `container.limits`
-    is_added: bool  # `pod.ownLimits`, which a folder adds, comes after `pod.resources.limits`
-    is_unreported: bool  # a field without `reported: true` comes after one with it
-    position: int  # otherwise, the order of the declarations decides
 
 
 class FieldAliases:
@@ -94,12 +84,14 @@ class FieldAliases:
             if is_optional_fact and other.path == target.path[: len(other.path)] and other.name not in target.parents:
                 yield other
 
-    def _precedence(self, declared: FieldAtPath) -> _Precedence:
-        return _Precedence(
-            keeps_written_value=self._keeps_written_value(declared),
-            is_added=not self._tree.added_fields.isdisjoint((*declared.parents, declared.name)),
-            is_unreported=not declared.field.reported,
-            position=self._quantity_fields.index(declared),
+    def _precedence(self, declared: FieldAtPath) -> tuple[bool, bool, bool, int]:
+        """Return the sort key that puts the main field first. False sorts before true."""
+        is_added = not self._tree.added_fields.isdisjoint((*declared.parents, declared.name))
+        return (
+            self._keeps_written_value(declared),  # `container.writtenLimits` comes after `container.limits`
+            is_added,  # `pod.ownLimits`, which a folder adds, comes after `pod.resources.limits`
+            not declared.field.reported,  # a field without `reported: true` comes after one with it
+            self._quantity_fields.index(declared),  # otherwise, the order of the declarations decides
         )
 
     def _keeps_written_value(self, declared: FieldAtPath) -> bool:

@@ -15,20 +15,11 @@ an update too, nothing has become worse. In contrast, `limit > 8Gi` gets worse i
 """
 
 from collections.abc import Iterable
-from typing import NamedTuple
 
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.hazards.influences import Dependence, Influence, Influences, both_ways, for_resource, negate
 from podlaw.engine.hazards.values import Value
 from podlaw.engine.syntax.outline import ANY_RESOURCE, Move
-
-
-class _Amount(NamedTuple):
-    """An amount in an object, such as the memory limit of a Pod's containers."""
-
-    kind: str
-    path: tuple[str, ...]
-    resource: str
 
 
 def presence_of(value: Value) -> Influences:
@@ -96,10 +87,10 @@ def has_upper_bounds(condition: Influences, conjunction: Influences) -> bool:
     return bool(must_be_high) and must_be_high <= _find_raising_amounts(conjunction, Move.DOWN)
 
 
-def _find_raising_amounts(influences: Influences, move: str) -> set[_Amount]:
-    """Return the amounts that raise a condition if they make this move."""
+def _find_raising_amounts(influences: Influences, move: str) -> set[tuple[str, tuple[str, ...], str]]:
+    """Return the kind, path and resource of each amount that raises a condition if it makes this move."""
     changes = [influence.change for influence in influences if influence.raises]
-    return {_Amount(change.kind, change.path, change.resource) for change in changes if change.move == move}
+    return {(change.kind, change.path, change.resource) for change in changes if change.move == move}
 
 
 def _mark_as_presence_test(influences: Iterable[Influence]) -> Influences:
