@@ -123,7 +123,8 @@ def _qualify_in_rules(node: object, shadows: Shadows) -> object:
     conclusions = shadows.facts["conclusions"]
     match node:
         case Tree():
-            node = replace(node, word=_qualify_word(node, shadows))
+            words_by_form = {"name": shadows.bare_words, "field": shadows.field_words, "call": shadows.called_words}
+            node = replace(node, word=_qualify_name(node.word, words_by_form.get(node.form, ())))
         case RuleSet():
             node = replace(node, name=_qualify_name(node.name, shadows.rule_sets))
         case Table() | Definition():
@@ -138,17 +139,6 @@ def _qualify_in_rules(node: object, shadows: Shadows) -> object:
         case Choose():
             node = replace(node, into=_qualify_name(node.into, conclusions))
     return node
-
-
-def _qualify_word(node: Tree, shadows: Shadows) -> str:
-    match node.form:
-        case "name":
-            return _qualify_name(node.word, shadows.bare_words)
-        case "field":
-            return _qualify_name(node.word, shadows.field_words)
-        case "call":
-            return _qualify_name(node.word, shadows.called_words)
-    return node.word
 
 
 def with_present_names(base: Files, folder: Files) -> Files:
