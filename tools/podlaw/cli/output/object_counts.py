@@ -79,8 +79,9 @@ class Tally(msgspec.Struct):
         # Of several definitions with the worst outcome, the last one stands for the object.
         definition = min(reversed(answers), key=lambda answer: _WORST_FIRST.index(answer.outcome)).subject
         for answer in answers:
-            if answer.subject.place == definition.place and answer.outcome is Outcome.ADMITTED:
-                self._count_qos_class(answer)
+            qos_class = answer.verdict.conclusions.qos_class if answer.verdict else ""
+            if qos_class and answer.subject.place == definition.place and answer.outcome is Outcome.ADMITTED:
+                self.classes[qos_class] += 1
 
         kind, _, _ = definition.object_key
         warnings = [finding for answer in answers for finding in answer.warnings]
@@ -96,10 +97,6 @@ class Tally(msgspec.Struct):
                 self.caveats[_caveat_of(warnings)] += 1
         elif warnings:
             self.other_caveats[_caveat_of(warnings)] += 1
-
-    def _count_qos_class(self, answer: Answer) -> None:
-        if answer.verdict and answer.verdict.conclusions.qos_class:
-            self.classes[answer.verdict.conclusions.qos_class] += 1
 
     def _count_problem(self, kind: str, outcome: Outcome) -> None:
         if kind in LIMITING:

@@ -17,7 +17,6 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion, read_conclusion
 
 _BUDGET_QUESTION: Final = "localStorageBudget"
-_VOLUME_NOTES: Final = "memoryVolumeNotes"
 _DEFAULTS_QUESTION: Final = "defaultsInForce"
 _BARE_POD: Final = {"metadata": {"name": "pod"}, "spec": {"containers": [{"name": "app", "image": "app"}]}}
 
@@ -28,8 +27,6 @@ def total_lines(answer: Answer, verdict: pb.Verdict, style: Style) -> Iterator[s
     total_amounts = {
         (requirement, resource, total) for requirement in totals for resource, total in totals[requirement].items()
     }
-    if not total_amounts:
-        return
     single_amounts = {(value.list, value.resource, value.value) for value in verdict.values}
     if total_amounts == single_amounts and len(container_names(answer.subject.value)) == 1:
         return
@@ -53,7 +50,7 @@ def storage_lines(verdict: pb.Verdict, ask: Ask, style: Style, kubelet_config: s
 
     yield from _budget_lines(answered, style)
     if not verdict.on_node.memory_volumes:  # a Node gives the exact sizes
-        for note in read_conclusion(answered, _VOLUME_NOTES, ()):
+        for note in read_conclusion(answered, "memoryVolumeNotes", ()):
             yield from style.paragraph(note, 2, 2)
 
 

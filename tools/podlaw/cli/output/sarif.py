@@ -82,6 +82,7 @@ def _rule(result: Result) -> dict[str, Any]:
 
 def _result(result: Result, windows_of: Callable[[str], list[tuple[str, int]]]) -> dict[str, Any]:
     notice = result.notice
+    uri = "stdin" if notice.file == STANDARD_INPUT else quote(os.fsencode(notice.file))
     line = notice.line or 1
     column = notice.column or 1
     region = {"startLine": line, "startColumn": column, "endLine": line, "endColumn": column + 1}
@@ -96,13 +97,9 @@ def _result(result: Result, windows_of: Callable[[str], list[tuple[str, int]]]) 
         "ruleId": notice.name,
         "level": severity_of(result, lowest="note"),
         "message": _message(result.message),
-        "locations": [{"physicalLocation": {"artifactLocation": {"uri": _uri(notice.file)}, "region": region}}],
+        "locations": [{"physicalLocation": {"artifactLocation": {"uri": uri}, "region": region}}],
         "partialFingerprints": {"primaryLocationLineHash": fingerprint},
     }
-
-
-def _uri(file: str) -> str:
-    return "stdin" if file == STANDARD_INPUT else quote(os.fsencode(file))
 
 
 def _windows_of_file(file: str) -> list[tuple[str, int]]:
