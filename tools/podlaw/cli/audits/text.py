@@ -20,7 +20,6 @@ from podlaw.manifests.problems.skipped import describe_skipped
 
 _MAX_REJECTIONS: Final = 10
 _MAX_LISTED: Final = 5
-_THOUSAND: Final = 1000
 _TWO_DIGITS: Final = 10
 
 # The signs before headings, by their names in `Style`.
@@ -241,7 +240,7 @@ def _format_change(resource: str, amount: int, units: Units) -> str:
 
 def _format_amount(resource: str, thousandths: int, units: Units) -> str:
     """Round an amount for the screen, as in 250m, 2.5 or 1,200. Bytes get a suffix."""
-    amount = thousandths / _THOUSAND
+    amount = thousandths / 1000
     if 0 < amount < 1:
         return f"{thousandths}m"
     if units.get(resource) == "bytes":

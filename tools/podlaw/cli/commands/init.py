@@ -31,7 +31,6 @@ _COLUMN_USE: Final = re.compile(r"parameters\[[^]]*\]\.(\w+)")
 _DEFAULTS_STAGE: Final = "houseDefaults"
 _ONLY_BY_NAME: Final = ("no-cpu-limits", "request-share")
 """These change amounts that a Pod has, so ``--with-defaults`` does not add them."""
-_DEFAULTS_NOTE: Final = "Defaults take effect only if a mutating webhook applies them: see docs/webhook.md."
 
 
 class _StarterPack:
@@ -130,7 +129,7 @@ def _report_lines(pack: _StarterPack, chosen: list[str], options: argparse.Names
         yield from _describe_rule_sets(pack, inactive)
 
     if any(pack.sets_defaults(name) for name in chosen):
-        yield _DEFAULTS_NOTE
+        yield "Defaults take effect only if a mutating webhook applies them: see docs/webhook.md."
     yield f"Set amounts and exemptions in {options.folder / _PARAMETERS}, then run:"
     yield f"  podlaw rules check {options.folder}"
 

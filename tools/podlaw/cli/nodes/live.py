@@ -2,7 +2,6 @@
 
 import argparse
 from collections.abc import Sequence
-from typing import Final
 
 from podlaw.cli.cluster_version import server_version
 from podlaw.cli.connecting import connection_for
@@ -14,9 +13,6 @@ from podlaw.cluster.errors import ClusterError
 from podlaw.cluster.resources import NODE_METRICS, NODES, POD_METRICS, PODS
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Source
-
-_SUMMARY: Final = "proxy/stats/summary"
-_CONFIGURATION: Final = "proxy/configz"
 
 
 def node_sources(options: argparse.Namespace) -> NodeSources:
@@ -35,11 +31,11 @@ def node_sources(options: argparse.Namespace) -> NodeSources:
     if live.errors:
         raise ClusterError("; ".join(live.errors))
 
-    if summary := live.kubelet(name, _SUMMARY):
+    if summary := live.kubelet(name, "proxy/stats/summary"):
         sources["summary"] = summary
     elif not options.summary and (metrics := _read_metrics(live, name)):
         sources["metrics"] = metrics
-    if settings := live.kubelet(name, _CONFIGURATION):
+    if settings := live.kubelet(name, "proxy/configz"):
         sources["kubelet_config"] = settings
     write_errors(live.errors)
     return sources
