@@ -71,8 +71,7 @@ def _replace_tables(tree: PolicyTree, contents: Mapping | None) -> PolicyTree:
     if reader.problems:
         raise PolicyError(reader.problems)
 
-    rule_sets = {}
-    for name, rule_set in tree.rule_sets.items():
-        new_tables = tuple(tables[table.name] for table in rule_set.tables)
-        rule_sets[name] = replace(rule_set, tables=new_tables)
-    return replace(tree, rule_sets=rule_sets)
+    return tree.with_rule_sets(
+        replace(rule_set, tables=tuple(tables[table.name] for table in rule_set.tables))
+        for rule_set in tree.rule_sets.values()
+    )

@@ -19,8 +19,7 @@ from podlaw.authoring.testing.new_versions import explain_outdated, find_last_pa
 from podlaw.engine.compiler import SoundPolicy
 from podlaw.engine.errors import Problem
 from podlaw.engine.policy import Policy
-from podlaw.engine.syntax.yaml_nodes import Sequence as Items
-from podlaw.engine.syntax.yaml_nodes import plain_value
+from podlaw.engine.syntax.yaml_nodes import Sequence, plain_value
 from podlaw.engine.values.minors import in_order
 
 Warn = Callable[[Problem], None]
@@ -78,6 +77,6 @@ def _stopped_rejecting(policy: Policy, failed: FailedExample) -> bool:
     denials = dict(example.expected).get("denies")
     if denials is None or not plain_value(denials):
         return False
-    without_denials = replace(example, expected=(("denies", Items((), denials.place)),))
+    without_denials = replace(example, expected=(("denies", Sequence((), denials.place)),))
     policies = ExamplePolicies(policy, policy.rules.tree.house_files)
     return not run_example(policies, policy.rules.tree, failed.source, without_denials, failed.first_minor)
