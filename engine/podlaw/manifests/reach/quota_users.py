@@ -4,14 +4,25 @@ Suppose that the charts ``web`` and ``api`` may both go to the namespace ``shop`
 file holds an autoscaler for ``web``. Then ``api`` is a *neighbor* of ``web``, and the autoscaler is a *podless* user.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
 
 from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
 from podlaw.manifests.reach.facts import Reach
 from podlaw.manifests.reach.groups import Group
 from podlaw.manifests.reach.positions import Constraint, are_disjoint
+from podlaw.manifests.reach.quota_demand import QuotaDemand
 from podlaw.manifests.units.subjects import QUOTA
+
+
+class Strays(NamedTuple):
+    """Podless objects that may use the quota of some workloads, although podlaw has evaluated them elsewhere."""
+
+    groups: list[Group]
+    all_podless: list[Group]
+    """These, and the podless objects that count already."""
+    neighbors: list[Group]
 
 
 class QuotaUsers:
@@ -21,13 +32,25 @@ class QuotaUsers:
         self._reach = reach
         self._podless_by_namespace = grouped(podless, key=lambda group: group.position.namespace)
 
-    def list_applied_quotas(self, workloads: Group) -> list[Constraint]:
-        """Return the quotas that podlaw evaluates some workloads with."""
+    def list_strays(self, workloads: Group) -> Iterator[Strays]:
+        """Yield the strays that name a namespace, and then those without one, whose users get other advice."""
         applied = filter(workloads.has_got, self._reach.candidates(workloads))
-        return [constraint for constraint in applied if constraint.subject.kind == QUOTA]
+        quotas = [constraint for constraint in applied if constraint.subject.kind == QUOTA]
+        podless = dict.fromkeys(group for quota in quotas for group in self.list_podless(workloads, quota))
+        if not podless:
+            return
+        neighbors = self.list_certain_neighbors(workloads, quotas[0])  # all these quotas are in one namespace
+        strays = _select_strays(podless, workloads, neighbors)
+        counted = [group for group in podless if group not in strays]
+
+        placed = [group for group in strays if not group.is_unplaced]
+        if placed:
+            yield Strays(placed, counted + placed, neighbors)
+        if unplaced := [group for group in strays if group.is_unplaced]:
+            yield Strays(unplaced, counted + placed + unplaced, neighbors)
 
     def list_podless(self, workloads: Group, constraint: Constraint) -> list[Group]:
-        """Return the podless objects that no fact keeps from some workloads and a constraint."""
+        """Return the podless objects that could be deployed with some workloads, and could get a constraint."""
         namespace = _find_meeting_place(workloads, constraint)
         found = []
         for group in dict.fromkeys(self._podless_by_namespace[EVERYWHERE] + self._podless_by_namespace[namespace]):
@@ -38,13 +61,13 @@ class QuotaUsers:
         return found
 
     def list_certain_neighbors(self, workloads: Group, constraint: Constraint) -> list[Group]:
-        """Return the workloads in their namespace that have got a constraint, or that are in their unit."""
+        """Return the neighbors that podlaw has applied a constraint to, or that are in the unit of ``workloads``."""
         in_namespace = self._reach.workloads.get(_find_meeting_place(workloads, constraint), ())
         users = (group for group in in_namespace if _is_certain_user(group, workloads, constraint))
         return [group for group in users if self._may_run_together(group, workloads)]
 
     def list_possible_neighbors(self, workloads: Group, constraint: Constraint) -> list[Group]:
-        """Return the certain neighbors, and the workloads that the constraint only could reach."""
+        """Return the certain neighbors, and the workloads that the constraint might apply to."""
         in_namespace = self._reach.workloads.get(_find_meeting_place(workloads, constraint), ())
         without_namespace = self._reach.workloads.get(EVERYWHERE, ())
 
@@ -58,6 +81,15 @@ class QuotaUsers:
     def _may_run_together(self, first: Group, second: Group) -> bool:
         in_other_environments = are_disjoint(first.position.environments, second.position.environments)
         return not in_other_environments and not self._reach.are_units_apart(first.position, second.position)
+
+
+def _select_strays(podless: Iterable[Group], workloads: Group, neighbors: list[Group]) -> list[Group]:
+    """Return the groups that were evaluated in another unit or namespace than some workloads, and use their quota."""
+    all_workloads = (subject for group in (workloads, *neighbors) for subject in group.subjects)
+    demand = QuotaDemand(all_workloads, workloads.applied)
+    evaluated_in = workloads.position.unit, workloads.namespace
+    elsewhere = (group for group in podless if (group.position.unit, group.namespace) != evaluated_in)
+    return [group for group in elsewhere if any(map(demand.takes_quota, group.subjects))]
 
 
 def _is_certain_user(group: Group, workloads: Group, constraint: Constraint) -> bool:
