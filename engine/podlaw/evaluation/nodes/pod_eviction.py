@@ -34,11 +34,10 @@ from podlaw.evaluation.nodes.node_conclusions import (
 )
 from podlaw.evaluation.nodes.node_results import NodeResults
 from podlaw.messages.responses.filling import DECISIONS
-from podlaw.messages.responses.outcome import OTHER_SIGNALS
+from podlaw.messages.responses.outcome import EVICTION_PARTS, OTHER_SIGNALS
 from podlaw.v1 import policy_pb2 as pb
 
 _PRESSURE: Final = "nodePressure"
-_EVICTION_PARTS: Final = frozenset({"eviction", _PRESSURE})
 
 
 class PodForecast:
@@ -123,7 +122,7 @@ def update_unknowns(earlier: Iterable[Unknown], forecast: PodForecast) -> list[U
 
 def without_eviction_unknowns(unknowns: Iterable[Unknown]) -> list[Unknown]:
     """Return what stays unknown once an eviction is certain, so that other reasons for one no longer matter."""
-    return [unknown for unknown in unknowns if unknown.part not in _EVICTION_PARTS]
+    return [unknown for unknown in unknowns if unknown.part not in EVICTION_PARTS]
 
 
 def decide_eviction(
@@ -142,7 +141,7 @@ def decide_eviction(
         eviction.evicted = pb.DECISION_UNKNOWN
     elif own is not None or forecast.is_evicted:
         eviction.evicted = pb.DECISION_YES
-    elif lacks_signals or unknown_parts & _EVICTION_PARTS:  # a no needs every check
+    elif lacks_signals or unknown_parts.intersection(EVICTION_PARTS):  # a no needs every check
         eviction.evicted = pb.DECISION_UNKNOWN
     else:
         eviction.evicted = DECISIONS[forecast.is_evicted]

@@ -14,7 +14,7 @@ OTHER_SIGNALS: Final = "otherSignals"
 """The part of an answer about kinds of pressure that the request does not ask about."""
 CAUSE: Final = "cause"
 """The key in the explanation of a "not checked" finding that names the warning which it stands for."""
-_EVICTION_PARTS: Final = ("eviction", "nodePressure")
+EVICTION_PARTS: Final = ("eviction", "nodePressure")
 
 ADMISSIONS: Final = {
     Outcome.ADMITTED: pb.ADMISSION_ADMITTED,
@@ -129,7 +129,7 @@ def unknown_to_report(pod: pb.PodOnNode, *, has_assumed_usage: bool) -> pb.Unkno
     if not has_room(pod):
         return _first_unknown(pod, ("fit",))
     if has_assumed_usage and pod.eviction.evicted != pb.DECISION_NO and not remark_on_other_signals(pod):
-        return _first_unknown(pod, _EVICTION_PARTS)
+        return _first_unknown(pod, EVICTION_PARTS)
     return None
 
 
@@ -150,7 +150,7 @@ def cause_of(unknown: pb.Unknown) -> str:
 def remark_on_other_signals(pod: pb.PodOnNode, cause: Callable[[pb.Unknown], str] = cause_of) -> str:
     """Return a remark if only :data:`OTHER_SIGNALS` is unknown about eviction; else "". ``cause`` words the reason."""
     unknowns = {unknown.part: unknown for unknown in pod.unknown}
-    if OTHER_SIGNALS not in unknowns or unknowns.keys() & _EVICTION_PARTS or pod.eviction.evicted == pb.DECISION_YES:
+    if OTHER_SIGNALS not in unknowns or unknowns.keys() & EVICTION_PARTS or pod.eviction.evicted == pb.DECISION_YES:
         return ""
     return f"eviction for other signals is not checked: {cause(unknowns[OTHER_SIGNALS])}"
 
