@@ -34,10 +34,13 @@ class NodeResults:
         self.has_signal = bool(self.inputs.get("signal"))
         """Whether the request asks about only one kind of node pressure."""
 
+        self._node_answers: dict[str, QuestionResult] = {}
         self._answers_by_pod: dict[str, dict[str, QuestionResult]] = defaultdict(dict)
         for answer in survey.all_answers:
-            self._answers_by_pod[answer.about][answer.question] = answer
-        self._node_answers = self._answers_by_pod[""]
+            if path := answer.about:
+                self._answers_by_pod[path][answer.question] = answer
+            else:
+                self._node_answers[answer.question] = answer
         self.forecast = read_conclusions(NodeConclusions, self._node_answers.get(FORECAST_QUESTION))
         """What follows from the usage of all Pods together."""
 

@@ -11,7 +11,7 @@ An evaluation gives a *verdict*, which lists *findings*: rejections and warnings
 from collections.abc import Coroutine, Sequence
 from copy import deepcopy
 from dataclasses import replace
-from typing import Any, Final, cast
+from typing import Any, Final, NamedTuple, cast
 
 from podlaw.engine.verdict import Finding
 from podlaw.evaluation.doubts.lost_reads import LOST_FIELD
@@ -31,21 +31,25 @@ from podlaw.v1 import policy_pb2 as pb
 _MISSING_INPUTS: Final = "missingInputs"  # the key under which a finding's explanation names what the request lacks
 
 
-def check_as_new(call: Call, minor: str) -> tuple[list[pb.Finding], list[pb.Finding]]:
-    """Apply the house rules for new objects to an update that Kubernetes ``minor``, such as "1.34", has admitted.
+class UpdateFindings(NamedTuple):
+    """What the house rules say about an update. The objections are rejections or doubts; with none, it passes."""
 
-    Return the objections and the warnings. The objections are rejections or doubts; with none, the update passes.
-    """
+    objections: list[pb.Finding]
+    warnings: list[pb.Finding]
+
+
+def check_as_new(call: Call, minor: str) -> UpdateFindings:
+    """Apply the house rules for new objects to an update that Kubernetes ``minor``, such as "1.34", has admitted."""
     check = LocalHouseCheck(call, minor)
     old = read(call.message.old_object, "old_object", check.kind, errors=[])  # admission has read it without errors
     new = check.apply_update()
     if call.message.subresource == "status" and _labels_and_annotations(old) == _labels_and_annotations(new):
-        return [], []  # only the status changes, which a new object does not have
+        return UpdateFindings(objections=[], warnings=[])  # only the status changes, which a new object does not have
 
     updated = _run_sync(check.evaluate_as_stored(new))
     comparison = _run_sync(check.check_update(old, updated))
     warnings = _run_sync(check.select_relevant(check.select_warnings, old, updated))
-    return _choose_objections(comparison, updated, check.kind, call), warnings
+    return UpdateFindings(_choose_objections(comparison, updated, check.kind, call), warnings)
 
 
 def _choose_objections(comparison: UpdateCheck, updated: Revision, kind: str, call: Call) -> list[pb.Finding]:

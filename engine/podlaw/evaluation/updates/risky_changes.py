@@ -8,7 +8,7 @@ raises the limit of the container ``app`` from 12Gi to 16Gi, that change matches
 from collections import defaultdict
 from collections.abc import Sequence
 from fractions import Fraction
-from typing import Any
+from typing import Any, NamedTuple
 
 from podlaw.engine.syntax.outline import ANY_RESOURCE, Hazard
 from podlaw.evaluation.updates.changes import Change, find_changes
@@ -17,8 +17,19 @@ from podlaw.manifests.json_path import changed, steps_of
 from podlaw.manifests.units.subjects import LIMITING
 from podlaw.v1 import policy_pb2 as pb
 
-_Binding = tuple[str, str]
-"""A variable of ``for each`` and what it stands for, such as ``container`` and ``app``."""
+
+class RiskyChange(NamedTuple):
+    """A change of an amount, and the hazard that it matches."""
+
+    hazard: Hazard
+    change: Change
+
+
+class _Binding(NamedTuple):
+    """A variable of ``for each`` and what it stands for, such as ``container`` and ``app``."""
+
+    variable: str
+    name: str
 
 
 class ObjectDiff:
@@ -49,7 +60,7 @@ class RiskyChanges:
 
     def __init__(self, diff: ObjectDiff, hazards: Sequence[Hazard]) -> None:
         self.hazards = hazards
-        self._by_binding: dict[_Binding | None, list[tuple[Hazard, Change]]] = defaultdict(list)
+        self._by_binding: dict[_Binding | None, list[RiskyChange]] = defaultdict(list)
         """Under None are the changes that affect every violation of the rule."""
 
         seen = set()
@@ -59,17 +70,18 @@ class RiskyChanges:
                 key = binding, hazard, change.amount.resource
                 if key not in seen:  # one change of a resource stands for all
                     seen.add(key)
-                    self._by_binding[binding].append((hazard, change))
+                    self._by_binding[binding].append(RiskyChange(hazard, change))
 
-    def affecting(self, violation: Violation) -> list[tuple[Hazard, Change]]:
-        """Return the hazards and changes that bear on one violation, those of its own container or volume first."""
-        return [match for binding in (*violation.bindings.items(), None) for match in self._by_binding[binding]]
+    def affecting(self, violation: Violation) -> list[RiskyChange]:
+        """Return the changes that bear on one violation. Those of its own container or volume come first."""
+        bindings = [_Binding(variable, name) for variable, name in violation.bindings.items()]
+        return [change for binding in (*bindings, None) for change in self._by_binding[binding]]
 
 
 def _affected_binding(hazard: Hazard, change: Change) -> _Binding | None:
     """Return the one container, volume or the like for which a change matters; None if it matters for all."""
     if hazard.row and change.amount.owner:
-        return hazard.row, change.amount.owner
+        return _Binding(variable=hazard.row, name=change.amount.owner)
     return None
 
 

@@ -95,8 +95,12 @@ def _read_objects(state: pb.NodeState, errors: list[FieldViolation], cache: Node
 def _read_pods(state: pb.NodeState, errors: list[FieldViolation], cache: NodeObjects) -> list[Any]:
     """Return the Pods on the node, decoding only those that are not cached."""
     pods = state.pods[:]  # a slice is faster to loop over
+
+    def read_pod_at(index: int) -> Any:
+        return _read_pod(pods[index], f"node.pods[{index}]", errors)
+
     keys = [_POD_PREFIX + pod.SerializeToString() for pod in pods]
-    return cache.get(keys, lambda index: _read_pod(pods[index], f"node.pods[{index}]", errors), errors)
+    return cache.get(keys, read_pod_at, errors)
 
 
 def _read_pod(sent: pb.KubernetesObject, path: str, errors: list[FieldViolation]) -> Any:

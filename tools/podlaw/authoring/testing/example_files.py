@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import lru_cache
+from typing import NamedTuple
 
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
@@ -19,13 +20,18 @@ from podlaw.engine.syntax.rule_tree import Example, Rule
 from podlaw.engine.syntax.yaml_nodes import Text, as_items, as_mapping, read_file
 
 
+class _Contents(NamedTuple):
+    examples: list[tuple[Text, Example]]
+    """Each with the name of its rule."""
+    problems: list[Problem]
+
+
 def all_examples(tree: PolicyTree, rule: Rule) -> tuple[Example, ...]:
     """Return the examples in a rule, then those in its examples file. These get the tables of the first example."""
     examples = list(rule.examples)
     tables = rule.examples[0].tables if rule.examples else None
     for file in tree.example_files.get(stem_of(rule.place.file), ()):
-        further, _ = _parse(file)
-        for rule_name, example in further:
+        for rule_name, example in _parse(file).examples:
             if rule_name.value == rule.name:
                 examples.append(replace(example, tables=tables))
     return tuple(examples)
@@ -55,16 +61,15 @@ def _check_file(file: RuleFile, rules: list[Rule]) -> Iterator[Problem]:
 
 
 @lru_cache(MAX_FILES)
-def _parse(file: RuleFile) -> tuple[list[tuple[Text, Example]], list[Problem]]:
-    """Return the examples in a file, each with the name of its rule, and the problems of the file."""
+def _parse(file: RuleFile) -> _Contents:
     node, problems = read_file(file)
     if node is None or problems:
-        return [], problems
+        return _Contents([], problems)
     if problems := schema_errors.problems(node, "examples"):
-        return [], problems
+        return _Contents([], problems)
 
     reader = Reader()
     examples = []
     for rule_name, items in as_mapping(node).mapping_at("examples of").entries:
         examples += [(rule_name, read_example(reader, item)) for item in as_items(items)]
-    return examples, reader.problems
+    return _Contents(examples, reader.problems)

@@ -5,11 +5,18 @@ A path may begin with a shorthand, and may call fields by the names that rules u
 """
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 from podlaw.engine.syntax.facts import FactSchema, Field, Kind
 from podlaw.engine.values.own_names import unqualified
 from podlaw.engine.verdict import Verdict
+
+
+class _FieldMatch(NamedTuple):
+    """The field with which a path begins, and the steps after it."""
+
+    field: Field
+    remaining: list[str]
 
 
 def resolve_path(fact_schema: FactSchema, path: str) -> list[str]:
@@ -31,25 +38,25 @@ def resolve_path(fact_schema: FactSchema, path: str) -> list[str]:
             steps.append(remaining.pop(0))  # an index into a list
             type_ = type_.of
         elif match := _match_field(fact_schema.kinds[type_.name], remaining):
-            field, remaining = match
-            steps += field.path
-            type_ = field.type
+            steps += match.field.path
+            type_ = match.field.type
+            remaining = match.remaining
         else:
             break
     return steps + remaining
 
 
-def _match_field(kind: Kind, steps: list[str]) -> tuple[Field, list[str]] | None:
-    """Return the field whose path, or else whose name, is at the start of ``steps``, and the steps after it."""
+def _match_field(kind: Kind, steps: list[str]) -> _FieldMatch | None:
+    """Find the field whose path, or else whose name, is at the start of ``steps``."""
     fields = [field for field in kind.fields.values() if field.path and "names" not in field.reading]
     matching_by_path = [field for field in fields if field.path == tuple(steps[: len(field.path)])]
     if matching_by_path:
         longest = max(matching_by_path, key=lambda field: len(field.path))
-        return longest, steps[len(longest.path) :]
+        return _FieldMatch(longest, steps[len(longest.path) :])
 
     for field in reversed(fields):
         if unqualified(field.name) == steps[0]:
-            return field, steps[1:]
+            return _FieldMatch(field, steps[1:])
     return None
 
 

@@ -146,7 +146,7 @@ def _check_set_members(expected: list[tuple[WrittenText, ValueSet]], sets: Value
         advice = correction or f"such as {', '.join(sets.offered(value_set))}"
         if value_set.name == sets.owner_kinds.name and not correction:
             advice = "write one such as Deployment, or describe a custom kind in your kinds.yaml"
-        yield written.place.problem(f"hint: `{written.text}` is not {value_set.name}", advice, written=written.text)
+        yield _make_hint(written, f"`{written.text}` is not {value_set.name}", advice)
 
 
 def _list_expectations(uses: Uses, sets: ValueSets, tree: PolicyTree) -> Iterator[tuple[WrittenText, ValueSet]]:
@@ -174,8 +174,7 @@ def _check_choices(uses: Uses) -> Iterator[Problem]:
 
         for written in compared:
             if written.text not in possible and (correction := _suggest_spelling(written.text, candidates)):
-                message = f"hint: `{written.text}` is compared with a value that is never that"
-                yield written.place.problem(message, correction, written=written.text)
+                yield _make_hint(written, f"`{written.text}` is compared with a value that is never that", correction)
 
 
 def _suggest_spelling(text: str, candidates: Collection[str]) -> str:
@@ -183,6 +182,10 @@ def _suggest_spelling(text: str, candidates: Collection[str]) -> str:
         if candidate.lower() == text.lower():
             return f"did you mean `{candidate}`?"
     return nearest(text, candidates)
+
+
+def _make_hint(written: WrittenText, message: str, advice: str) -> Problem:
+    return written.place.problem(f"hint: {message}", advice, written=written.text)
 
 
 def _check_units(uses: Uses, sets: ValueSets, tree: PolicyTree) -> Iterator[Problem]:
