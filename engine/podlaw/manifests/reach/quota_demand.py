@@ -18,7 +18,7 @@ class QuotaDemand:
 
     def adds_pods(self, item: Subject) -> bool:
         """Whether an object is an autoscaler of a workload, or a Node that gets a Pod of a DaemonSet."""
-        _kind, scaled = item.autoscaler_target or ("", None)  # KEDA lets its users leave out the kind
+        _kind, scaled = item.autoscaler_target or ("", None)  # only the name counts, as KEDA needs no kind
         return scaled in self._workload_names or (item.kind == "Node" and self._has_daemon_set)
 
     def takes_quota(self, item: Subject) -> bool:

@@ -42,8 +42,8 @@ class QuotaSums:
     def plan_with_strays(self, workloads: Group, strays: Strays) -> list[Combination]:
         """Return the sums for some workloads under their own quotas, if podless objects from elsewhere join them.
 
-        A sum proves nothing about the strays if it is too large without them too. Neighbors can cause that, so here
-        the narrow sums have no neighbors, and are tried in any case.
+        If the neighbors alone exceed the quota, a wide sum cannot show that the strays matter. So here the narrow sums
+        have no neighbors, and are tried in any case.
         """
         wide = list_combinations(workloads, strays.neighbors, strays.all_podless)
         narrow = list_combinations(workloads, [], _select_related(strays.all_podless, workloads))

@@ -2,6 +2,7 @@
 
 Suppose that the charts ``web`` and ``api`` may both go to the namespace ``shop``, which has a quota, and that a plain
 file holds an autoscaler for ``web``. Then ``api`` is a *neighbor* of ``web``, and the autoscaler is a *podless* user.
+podlaw evaluates each *unit*, such as a chart, by itself, and so has not counted the autoscaler. That is a *stray*.
 """
 
 from collections.abc import Iterable, Iterator
@@ -17,11 +18,10 @@ from podlaw.manifests.units.subjects import QUOTA
 
 
 class Strays(NamedTuple):
-    """Podless objects that may use the quota of some workloads, although podlaw has evaluated them elsewhere."""
+    """The strays of some workloads, and the other users of their quota."""
 
     groups: list[Group]
-    all_podless: list[Group]
-    """These, and the podless objects that count already."""
+    all_podless: list[Group]  # the strays, and the podless users that were counted before
     neighbors: list[Group]
 
 
@@ -33,7 +33,7 @@ class QuotaUsers:
         self._podless_by_namespace = grouped(podless, key=lambda group: group.position.namespace)
 
     def list_strays(self, workloads: Group) -> Iterator[Strays]:
-        """Yield the strays that name a namespace, and then those without one, whose users get other advice."""
+        """Yield the strays that name a namespace. Then add those without one, for which the advice differs."""
         applied = filter(workloads.has_got, self._reach.candidates(workloads))
         quotas = [constraint for constraint in applied if constraint.subject.kind == QUOTA]
         podless = dict.fromkeys(group for quota in quotas for group in self.list_podless(workloads, quota))
@@ -44,9 +44,10 @@ class QuotaUsers:
         counted = [group for group in podless if group not in strays]
 
         placed = [group for group in strays if not group.is_unplaced]
+        unplaced = [group for group in strays if group.is_unplaced]
         if placed:
             yield Strays(placed, counted + placed, neighbors)
-        if unplaced := [group for group in strays if group.is_unplaced]:
+        if unplaced:  # they may need room on top of the placed ones
             yield Strays(unplaced, counted + placed + unplaced, neighbors)
 
     def list_podless(self, workloads: Group, constraint: Constraint) -> list[Group]:
@@ -55,7 +56,7 @@ class QuotaUsers:
         found = []
         for group in dict.fromkeys(self._podless_by_namespace[EVERYWHERE] + self._podless_by_namespace[namespace]):
             if group.is_of_nodes and group.position.unit is workloads.position.unit:
-                continue  # each trial has the Nodes of its own unit already
+                continue  # the Nodes of a unit are always counted for its own workloads
             if constraint in self._reach.candidates(group) and self._reach.may_meet(group, workloads):
                 found.append(group)
         return found
@@ -87,7 +88,7 @@ def _select_strays(podless: Iterable[Group], workloads: Group, neighbors: list[G
     """Return the groups that were evaluated in another unit or namespace than some workloads, and use their quota."""
     all_workloads = (subject for group in (workloads, *neighbors) for subject in group.subjects)
     demand = QuotaDemand(all_workloads, workloads.applied)
-    evaluated_in = workloads.position.unit, workloads.namespace
+    evaluated_in = workloads.position.unit, workloads.namespace  # unlike `position.namespace`, this may be a guess
     elsewhere = (group for group in podless if (group.position.unit, group.namespace) != evaluated_in)
     return [group for group in elsewhere if any(map(demand.takes_quota, group.subjects))]
 
