@@ -5,14 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Literal, NamedTuple
 
 from podlaw.engine.values.minors import number
-from podlaw.engine.verdict import (
-    PARTIAL_LIMITS,
-    REPORTING_STAGE,
-    UNREADABLE_FIELD,
-    Firing,
-    RuleReference,
-    Verdict,
-)
+from podlaw.engine.verdict import PARTIAL_LIMITS, REPORTING_STAGE, UNREADABLE_FIELD, Firing, RuleReference, Verdict
 
 Kind = Literal["outcome", "rejection", "value", "conclusion", "warning", "patch"]
 

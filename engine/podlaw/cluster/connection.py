@@ -14,15 +14,7 @@ from http import HTTPStatus
 from time import sleep
 from typing import Any, Final, NoReturn
 
-from podlaw.cluster.errors import (
-    ClusterError,
-    GoneError,
-    NoReadAccessError,
-    NoResponseError,
-    NotFoundError,
-    UnreadableError,
-    innermost_reason,
-)
+from podlaw.cluster import errors
 from podlaw.cluster.resets import repeat_after_reset
 from podlaw.cluster.resources import PODS, Resource
 from podlaw.engine.values.records import Record
@@ -167,23 +159,25 @@ class Connection(Record, frozen=True):
             raise self._unexpected(what)
         return data
 
-    def _unexpected(self, what: str) -> UnreadableError:
-        return UnreadableError(f"{what}: unexpected answer: is {self.host} an API server?")
+    def _unexpected(self, what: str) -> errors.UnreadableError:
+        return errors.UnreadableError(f"{what}: unexpected answer: is {self.host} an API server?")
 
     def _fail(self, code: int, answer: Any, what: str, rule: str) -> NoReturn:
         """Raise the error for a failed request. ``what`` names its subject, and ``rule`` would allow it in a role."""
         message = answer.get("message") or f"the server answers with status {code}"
         if code == HTTPStatus.GONE:
-            raise GoneError(f"{what}: {message}")
+            raise errors.GoneError(f"{what}: {message}")
         if code == HTTPStatus.NOT_FOUND:
-            raise NotFoundError(f"{what}: {message}")
+            raise errors.NotFoundError(f"{what}: {message}")
         if code == HTTPStatus.FORBIDDEN and "cannot impersonate" in str(message):
-            raise ClusterError(f"{self.name}: {message}")
+            raise errors.ClusterError(f"{self.name}: {message}")
         if code == HTTPStatus.FORBIDDEN:
-            raise NoReadAccessError(f"{what}: you have no right to do this. A role with this rule allows it: {rule}")
+            raise errors.NoReadAccessError(
+                f"{what}: you have no right to do this. A role with this rule allows it: {rule}"
+            )
         if code == HTTPStatus.UNAUTHORIZED:
-            raise ClusterError(f"{self.name} does not accept the credentials: {message}")
-        raise UnreadableError(f"{what}: {message}")
+            raise errors.ClusterError(f"{self.name} does not accept the credentials: {message}")
+        raise errors.UnreadableError(f"{what}: {message}")
 
     def watch(self, resource: Resource, version: str, seconds: int) -> Iterator[Any]:
         """Yield the changes of all objects since a version, as the server sends them, for some seconds.
@@ -251,7 +245,7 @@ class Connection(Record, frozen=True):
                 sleep(pause)
             yield response
         except (HTTPError, ApiException, OSError) as error:
-            raise NoResponseError(self.host, innermost_reason(error)) from None
+            raise errors.NoResponseError(self.host, errors.innermost_reason(error)) from None
 
 
 def connect(kubeconfig: str = "", context: str = "", impersonation: Mapping[str, Any] | None = None) -> Connection:
@@ -264,7 +258,7 @@ def connect(kubeconfig: str = "", context: str = "", impersonation: Mapping[str,
     try:
         import kubernetes  # noqa: F401 - the modules below need it
     except ModuleNotFoundError:
-        raise ClusterError(missing_extra("reading from a cluster", "cluster")) from None
+        raise errors.ClusterError(missing_extra("reading from a cluster", "cluster")) from None
     from podlaw.cluster.kubeconfig import find_target
     from podlaw.cluster.transport import api_client
 

@@ -18,12 +18,7 @@ from podlaw.manifests.problems.notices import in_unit
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMIT_RANGE, Subject
 from podlaw.messages.requests.cluster_versions import Version
-from podlaw.messages.responses.outcome import (
-    findings_of,
-    is_rejected,
-    rejections_among,
-    skipped_ranges,
-)
+from podlaw.messages.responses.outcome import findings_of, is_rejected, rejections_among, skipped_ranges
 from podlaw.messages.responses.undecided import find_undecided_checks
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.namespace_findings import is_shortage, shortages_among

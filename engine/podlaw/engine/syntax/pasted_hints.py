@@ -29,11 +29,9 @@ _KEYS_ABOVE_EXPRESSIONS: Final = frozenset(("let", "for each", "explain"))
 
 
 class _Expression(NamedTuple):
-    """A scalar that holds an expression or a message, with the line and column of its start and its end."""
+    """A scalar that holds an expression or a message."""
 
     event: Any
-    start: tuple[int, int]
-    end: tuple[int, int]
     is_in_braces: bool
 
 
@@ -72,8 +70,7 @@ def _find_expressions(text: str) -> Iterator[_Expression]:
                 parent.key = event.value
             elif isinstance(event, yaml.ScalarEvent) and parent.is_mapping:
                 if parent.key in _EXPRESSION_KEYS or around[-2].key in _KEYS_ABOVE_EXPRESSIONS:
-                    start, end = event.start_mark, event.end_mark
-                    yield _Expression(event, (start.line, start.column), (end.line, end.column), parent.is_flow)
+                    yield _Expression(event, parent.is_flow)
                 parent.key = None
             if len(around) > LIMITS.depth:
                 return
@@ -81,11 +78,11 @@ def _find_expressions(text: str) -> Iterator[_Expression]:
 
 def _adapt(problem: Problem, expressions: list[_Expression]) -> Problem:
     position = problem.line - 1, problem.column - 1
-    expression = next((one for one in expressions if one.start <= position < one.end), None)
+    expression = next((one for one in expressions if _start_of(one) <= position < _end_of(one)), None)
     if expression is None:
         return problem
 
-    is_at_start = position == expression.start
+    is_at_start = position == _start_of(expression)
     suggestions = [match[1] for match in _CODE.finditer(problem.hint) if match[1]]
     if not any(_needs_single_quotes(code, expression, is_at_start=is_at_start) for code in suggestions):
         return problem
@@ -110,3 +107,11 @@ def _needs_single_quotes(code: str, expression: _Expression, *, is_at_start: boo
     if is_at_start and code.startswith(('"', "[", "{")):
         return True
     return expression.is_in_braces and _FLOW_INDICATOR.search(code) is not None
+
+
+def _start_of(expression: _Expression) -> tuple[int, int]:
+    return expression.event.start_mark.line, expression.event.start_mark.column
+
+
+def _end_of(expression: _Expression) -> tuple[int, int]:
+    return expression.event.end_mark.line, expression.event.end_mark.column

@@ -22,15 +22,9 @@ from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.manifests.problems.missing_constraints import misspelt_constraint
 from podlaw.manifests.problems.misspellings import UNKNOWN_FIELD, misspellings
 from podlaw.manifests.problems.node_spelling import find_misspelt_field
+from podlaw.messages.requests import snake_case
 from podlaw.messages.requests.constraints import CONSTRAINT_KINDS
 from podlaw.messages.requests.request import admission_inputs, proto_path
-from podlaw.messages.requests.snake_case import (
-    ADVICE,
-    UnreadField,
-    is_from_to_dict,
-    snake_case_field,
-    snake_case_on_node,
-)
 from podlaw.messages.responses.findings import finding_message
 from podlaw.messages.responses.outcome import CAUSE, warning_message
 from podlaw.messages.responses.topics import FIELD_PROBLEM, mark_as_node_note
@@ -48,7 +42,7 @@ def find_unread_input(call: Call, request: Request) -> UnreadInput | None:
     objects = admission_inputs(request.inputs)
     if not call.unknown_fields:  # a field in snake case would be among them
         objects.pop("pod", None)
-    if field := snake_case_field(objects, call.policy, is_on_node="nodePods" in request.inputs):
+    if field := snake_case.snake_case_field(objects, call.policy, is_on_node="nodePods" in request.inputs):
         return UnreadInput(f"{proto_path(field.path, call.skipped)} {field.reason}", field)
 
     for name, kind in CONSTRAINT_KINDS.items():
@@ -75,7 +69,7 @@ def _find_misspelling(kind: str, constraint: Any) -> str | None:
     title = f"{kind} {text_at(constraint, 'metadata', 'name')}".strip()
     fields = {key: value for key, value in constraint.items() if key not in ("metadata", "status")}
     if known_kind and (misspelt := misspelt_constraint(title, "", islice(misspellings(known_kind, fields), 1))):
-        return f"{misspelt.reason}; {ADVICE}" if is_from_to_dict(constraint) else misspelt.reason
+        return f"{misspelt.reason}; {snake_case.ADVICE}" if snake_case.is_from_to_dict(constraint) else misspelt.reason
     return None
 
 
@@ -91,28 +85,28 @@ def check_node_state(call: Call, response: pb.EvaluateResponse) -> Iterator[Doub
     if not call.message.HasField("node"):
         return
     inputs = call.request.inputs
-    in_snake_case = snake_case_on_node(inputs, call.policy) if "nodePods" in inputs else None
+    in_snake_case = snake_case.snake_case_on_node(inputs, call.policy) if "nodePods" in inputs else None
     if in_snake_case:
         yield doubt_fit_and_safety(in_snake_case)
         yield from _show_in_each_part(_build_warning(in_snake_case), response)
 
     config = inputs.get("kubeletConfig")
     if config and (reason := derived(config, NOT_READ, (), partial(unread_thresholds, config))):
-        yield from _show_in_each_part(_build_warning(UnreadField("kubeletConfig", reason)), response)
+        yield from _show_in_each_part(_build_warning(snake_case.UnreadField("kubeletConfig", reason)), response)
     elif not in_snake_case and (misspelt := find_misspelt_field(inputs)):
         reason = f"is not a field that podlaw reads; correct it if you meant {misspelt.meant}"
-        note = _build_warning(UnreadField(path_text(misspelt.path), reason))
+        note = _build_warning(snake_case.UnreadField(path_text(misspelt.path), reason))
         mark_as_node_note(note)
         note.explanation.more[FIELD_PROBLEM] = reason
         yield from _show_in_each_part(note, response)
 
 
-def doubt_fit_and_safety(unread: UnreadField) -> Doubt:
+def doubt_fit_and_safety(unread: snake_case.UnreadField) -> Doubt:
     """Return the doubt that any Pod fits or escapes eviction, because the rules overlook a field."""
     return Doubt(pb.Finding(field=proto_path(unread.path), summary=unread.reason), Claim.FIT_AND_SAFETY)
 
 
-def _build_warning(unread: UnreadField) -> pb.Finding:
+def _build_warning(unread: snake_case.UnreadField) -> pb.Finding:
     field = proto_path(unread.path)
     return warning_message(NOT_READ, f"{field} {unread.reason}", root="node", field=field)
 

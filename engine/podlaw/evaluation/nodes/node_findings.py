@@ -10,14 +10,8 @@ from typing import NamedTuple
 from podlaw.analysis.node_report import NodeSurvey, QuestionResult
 from podlaw.engine import FieldViolation
 from podlaw.engine.verdict import UNREADABLE_FIELD, Finding
+from podlaw.evaluation.nodes import node_results
 from podlaw.evaluation.nodes.node_conclusions import FitConclusions, read_conclusions
-from podlaw.evaluation.nodes.node_results import (
-    ASSUMED_USAGE,
-    FIT_QUESTION,
-    NEW_POD_PATH,
-    NodeResults,
-    locate_in_request,
-)
 from podlaw.messages.requests.request import proto_path
 from podlaw.messages.responses.findings import finding_message
 from podlaw.messages.responses.outcome import UNUSABLE
@@ -41,7 +35,7 @@ class _LocatedFinding(NamedTuple):
         return self.pod_path, self.finding.name, self.finding.message, self.field
 
 
-def add_findings(pods: Mapping[str, pb.PodOnNode], report: pb.NodeReport, results: NodeResults) -> None:
+def add_findings(pods: Mapping[str, pb.PodOnNode], report: pb.NodeReport, results: node_results.NodeResults) -> None:
     """Add each finding to the Pod that it is about, or else to the report. The ``pods`` are keyed by their paths."""
     survey = results.survey
     answers = list(survey.all_answers)
@@ -88,14 +82,14 @@ def _as_warning(located: _LocatedFinding) -> pb.Finding:
 def _collect_input_errors(survey: NodeSurvey, answers: Iterable[QuestionResult]) -> Iterator[FieldViolation]:
     """Yield the parts of the node's state that the rules missed or could not use."""
     yield from survey.after_admission.violations
-    rules_read_usage = any(answer.question == ASSUMED_USAGE for answer in survey.details)
-    if ASSUMED_USAGE in survey.after_admission.inputs and not rules_read_usage:
-        yield FieldViolation(ASSUMED_USAGE, "is not used: these rules lack it; the shipped rules have it")
+    rules_read_usage = any(answer.question == node_results.ASSUMED_USAGE for answer in survey.details)
+    if node_results.ASSUMED_USAGE in survey.after_admission.inputs and not rules_read_usage:
+        yield FieldViolation(node_results.ASSUMED_USAGE, "is not used: these rules lack it; the shipped rules have it")
 
     for answer in answers:
         for violation in (*answer.refused, *answer.ignored):  # errors that prevented the answer, and those that did not
-            yield locate_in_request(violation, answer)
-        if answer.question == FIT_QUESTION:
+            yield node_results.locate_in_request(violation, answer)
+        if answer.question == node_results.FIT_QUESTION:
             fit = read_conclusions(FitConclusions, answer)
             if fit.missing_for_fit:
                 yield FieldViolation(fit.missing_for_fit, fit.why_missing_for_fit)
@@ -122,6 +116,6 @@ def _collect_rule_findings(survey: NodeSurvey, answers: Iterable[QuestionResult]
 def _find_pod_path(finding: Finding, answer: QuestionResult) -> str | None:
     """Return the path of the Pod that a finding is about, if any."""
     # A question that is asked about `nodePods[3]` sees that Pod as `pod`.
-    is_about_asked_pod = finding.root == NEW_POD_PATH and answer.is_about_element
+    is_about_asked_pod = finding.root == node_results.NEW_POD_PATH and answer.is_about_element
     path = answer.about if is_about_asked_pod else finding.root
-    return path if path.startswith((NEW_POD_PATH, "nodePods")) else None
+    return path if path.startswith((node_results.NEW_POD_PATH, "nodePods")) else None

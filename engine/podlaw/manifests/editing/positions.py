@@ -12,15 +12,7 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.engine.syntax.yaml_reader import Limits
 from podlaw.engine.values.records import Record
-from podlaw.manifests.decoding.decoder import (
-    REQUEST,
-    JsonReader,
-    after_blanks,
-    check_depth,
-    manifest_errors,
-    manifest_events,
-    text_of,
-)
+from podlaw.manifests.decoding import decoder
 
 FieldPath = tuple[str | int, ...]
 """The index of a document in the result of ``decode_all``, then keys and indexes; all count from 0."""
@@ -58,7 +50,7 @@ class _Node(NamedTuple):
     content: Any
 
 
-def locate(data: bytes, paths: Iterable[FieldPath], limits: Limits = REQUEST) -> dict[FieldPath, Found]:
+def locate(data: bytes, paths: Iterable[FieldPath], limits: Limits = decoder.REQUEST) -> dict[FieldPath, Found]:
     """Return where the field of each path is written, or its nearest ancestor that exists.
 
     Every call reads the data once, so pass all paths of a file together.
@@ -66,8 +58,8 @@ def locate(data: bytes, paths: Iterable[FieldPath], limits: Limits = REQUEST) ->
     :raises ManifestError: if the data cannot be read.
     """
     distinct_paths = set(paths)
-    with manifest_errors():
-        text = text_of(data, limits)
+    with decoder.manifest_errors():
+        text = decoder.text_of(data, limits)
         root = _Node(0, 0, _read_documents(text, distinct_paths, limits))
 
     targets = {path: _follow(root, path) for path in distinct_paths}
@@ -79,13 +71,13 @@ def locate(data: bytes, paths: Iterable[FieldPath], limits: Limits = REQUEST) ->
     }
 
 
-def literal_block(data: bytes, path: FieldPath, limits: Limits = REQUEST) -> tuple[int, str] | None:
+def literal_block(data: bytes, path: FieldPath, limits: Limits = decoder.REQUEST) -> tuple[int, str] | None:
     """Return the number of the first line of a text in the style ``|``, and its lines with their indentation.
 
     None if the value at the path is written in another way.
     """
     place = locate(data, [path], limits)[path]
-    header, *following = text_of(data, limits).split("\n")[place.value.line - 1 :]
+    header, *following = decoder.text_of(data, limits).split("\n")[place.value.line - 1 :]
     if place.path != path or not header.startswith("|", place.value.column - 1):
         return None
 
@@ -104,7 +96,7 @@ def _read_documents(text: str, paths: set[FieldPath], limits: Limits) -> dict[in
     try:
         return _select_documents(_read_json_documents(text, steps, limits), paths)
     except json.JSONDecodeError:
-        documents = _PositionReader(limits, steps).documents(manifest_events(text))
+        documents = _PositionReader(limits, steps).documents(decoder.manifest_events(text))
         not_empty = (node for node, _ in documents if node.content is not None)
         return _select_documents(not_empty, paths)
 
@@ -140,7 +132,7 @@ def _convert_indexes(text: str, indexes: Iterable[int]) -> dict[int, Position]:
     return positions
 
 
-class _PositionReader(JsonReader):
+class _PositionReader(decoder.JsonReader):
     """Creates nodes with positions; keys, aliases and merge keys work as in :class:`JsonReader`."""
 
     def __init__(self, limits: Limits, steps: set[str | int]) -> None:
@@ -164,14 +156,14 @@ class _PositionReader(JsonReader):
 
 def _read_json_documents(text: str, steps: set[str | int], limits: Limits) -> Iterator[_Node]:
     """Yield the JSON objects in a text that contains one after the other; raise json.JSONDecodeError."""
-    at = after_blanks(text, 0)
+    at = decoder.after_blanks(text, 0)
     if not text.startswith("{", at):
         raise json.JSONDecodeError("not an object", text, at)
-    check_depth(text, limits.depth)
+    decoder.check_depth(text, limits.depth)
     while at < len(text):
         node, end = _read_json_node(text, at, at, steps)
         yield node
-        at = after_blanks(text, end)
+        at = decoder.after_blanks(text, end)
 
 
 def _read_json_node(text: str, key_index: int, at: int, steps: set[str | int]) -> tuple[_Node, int]:
@@ -183,7 +175,7 @@ def _read_json_node(text: str, key_index: int, at: int, steps: set[str | int]) -
         return _Node(key_index, at, None), _scan_value(text, at)[1]
 
     content: dict[str | int, _Node] = {}
-    end = after_blanks(text, at + 1)
+    end = decoder.after_blanks(text, at + 1)
     if text.startswith(("}", "]"), end):
         return _Node(key_index, at, content), end + 1
 

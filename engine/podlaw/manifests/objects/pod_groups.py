@@ -12,18 +12,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from podlaw.engine.values.records import Record
-from podlaw.manifests.json_path import (
-    ShapeError,
-    Steps,
-    at,
-    changed,
-    items_at,
-    object_at,
-    objects_at,
-    path_text,
-    steps_of,
-    text_at,
-)
+from podlaw.manifests import json_path
 from podlaw.manifests.objects.kinds import ObjectKind, shipped_kinds
 from podlaw.manifests.problems.variables import ANY_VARIABLE, placeholder_in
 from podlaw.manifests.units.subjects import POD
@@ -43,7 +32,7 @@ class PodGroup(Record, frozen=True):
 
     entry: Mapping[str, Any]
     value: dict[str, Any]
-    path: Steps = ()
+    path: json_path.Steps = ()
 
     def keys(self, key: str) -> tuple[str, ...]:
         """Return the path that the entry has under a key, such as ``("spec", "template")``; () if it has none."""
@@ -52,21 +41,25 @@ class PodGroup(Record, frozen=True):
     @property
     def name(self) -> str:
         """The name of this group within its workload; "" if there are no others."""
-        return text_at(self.value, *self.keys("nameFrom")) or self.entry.get("name") or path_text(self.path)
+        return (
+            json_path.text_at(self.value, *self.keys("nameFrom"))
+            or self.entry.get("name")
+            or json_path.path_text(self.path)
+        )
 
     def template(self) -> dict[str, Any]:
         """Return the Pod template with what the controller fills in; raise :class:`ShapeError`."""
         try:
-            template = object_at(self.value, *self.keys("template"))
-        except ShapeError as error:
-            raise ShapeError(f"{path_text(self.path)}.{error}".lstrip(".")) from None
+            template = json_path.object_at(self.value, *self.keys("template"))
+        except json_path.ShapeError as error:
+            raise json_path.ShapeError(f"{json_path.path_text(self.path)}.{error}".lstrip(".")) from None
 
         for key, defaults in self.entry.get("defaults", {}).items():
-            if containers := objects_at(template, "spec", key):
-                template = changed(template, ("spec", key), list(_fill_defaults(containers, defaults)))
+            if containers := json_path.objects_at(template, "spec", key):
+                template = json_path.changed(template, ("spec", key), list(_fill_defaults(containers, defaults)))
         for name in self.entry.get("ownFields", ()):
-            if at(template, ("spec", name)) is not None:
-                template = changed(template, ("spec", name), None)
+            if json_path.at(template, ("spec", name)) is not None:
+                template = json_path.changed(template, ("spec", name), None)
         return template
 
     def number(self, key: str) -> int | None:
@@ -78,7 +71,7 @@ class PodGroup(Record, frozen=True):
 
     def _read_counts(self, *keys: str) -> list[str]:
         """Return the values that some keys point to. They come as text, because a count can be in an annotation."""
-        return [str(at(self.value, steps_of(path))) for key in keys for path in self._paths(key)]
+        return [str(json_path.at(self.value, json_path.steps_of(path))) for key in keys for path in self._paths(key)]
 
     def _paths(self, key: str) -> list[str]:
         paths = self.entry.get(key, ())
@@ -150,19 +143,19 @@ def pod_groups(kind: ObjectKind, workload: dict[str, Any]) -> list[PodGroup]:
     groups: list[PodGroup] = []
     for entry in kind.entry["pods"]:
         if path := _split_path(entry.get("each", "")):
-            for index, item in enumerate(objects_at(workload, *path)):
+            for index, item in enumerate(json_path.objects_at(workload, *path)):
                 groups.append(PodGroup(entry, item, (*path, index)))
         else:
             groups.append(PodGroup(entry, workload))
 
     if not 0 < len(groups) <= MAX_TEMPLATES:
-        raise ShapeError(f"has {len(groups)} Pod templates; podlaw reads 1 to {MAX_TEMPLATES}")
+        raise json_path.ShapeError(f"has {len(groups)} Pod templates; podlaw reads 1 to {MAX_TEMPLATES}")
     return groups
 
 
 def is_stopped(entry: Mapping[str, Any], value: Any) -> bool:
     """Whether a workload, or a group of its Pods, is suspended or has ended."""
-    is_suspended = at(value, _split_path(entry.get("suspend", ""))) is True
+    is_suspended = json_path.at(value, _split_path(entry.get("suspend", ""))) is True
     return is_suspended or has_end_condition(entry, value)
 
 
@@ -173,39 +166,39 @@ def has_end_condition(entry: Mapping[str, Any], value: Any) -> bool:
 
 def replica_failure(workload: Any) -> str:
     """Return why the controller of a workload cannot create a Pod, according to its status."""
-    return text_at(condition(workload, "ReplicaFailure"), "message")
+    return json_path.text_at(condition(workload, "ReplicaFailure"), "message")
 
 
 def has_ended(pod: Any) -> bool:
     """Whether a Pod is in a phase that it never leaves."""
-    return text_at(pod, "status", "phase") in shipped_kinds().built_in[POD].entry["endPhases"]
+    return json_path.text_at(pod, "status", "phase") in shipped_kinds().built_in[POD].entry["endPhases"]
 
 
 def is_active(pod: Any) -> bool:
     """Whether a Pod has not ended and is not being deleted."""
-    return not text_at(pod, "metadata", "deletionTimestamp") and not has_ended(pod)
+    return not json_path.text_at(pod, "metadata", "deletionTimestamp") and not has_ended(pod)
 
 
 def condition(value: Any, name: str, status: str | None = "True") -> Any:
     """Return the condition of an object with this type and status, or None. For a ``status`` of None, any will do."""
-    for report in items_at(value, "status", "conditions"):
-        if text_at(report, "type") == name and status in (None, text_at(report, "status")):
+    for report in json_path.items_at(value, "status", "conditions"):
+        if json_path.text_at(report, "type") == name and status in (None, json_path.text_at(report, "status")):
             return report
     return None
 
 
 def _split_path(path: str) -> tuple[str, ...]:
-    return tuple(map(str, steps_of(path)))
+    return tuple(map(str, json_path.steps_of(path)))
 
 
 def _fill_defaults(containers: list[dict[str, Any]], defaults: Mapping[str, str]) -> Iterator[dict[str, Any]]:
     """Yield containers with defaults for their blank fields; among several, a default name gets a free number."""
-    taken = {text_at(container, "name") for container in containers}
+    taken = {json_path.text_at(container, "name") for container in containers}
     numbered_names = (f"{defaults.get('name')}-{index}" for index in range(len(containers)))
     free_names = (name for name in numbered_names if name not in taken)
 
     for container in containers:
-        added = {key: text for key, text in defaults.items() if not text_at(container, key).strip()}
+        added = {key: text for key, text in defaults.items() if not json_path.text_at(container, key).strip()}
         if "name" in added and len(containers) > 1:
             added["name"] = next(free_names)
         yield container | added

@@ -22,13 +22,8 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from podlaw.engine.values.records import Record
+from podlaw.manifests.problems import namespace_hints
 from podlaw.manifests.problems.missing_constraints import MissingConstraints
-from podlaw.manifests.problems.namespace_hints import (
-    describe_unused,
-    find_certainly_unused,
-    suggest_namespaces,
-    summarize_unused,
-)
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.problems.skipped import describe_skipped
 from podlaw.manifests.problems.variables import HAS_VARIABLES
@@ -199,15 +194,15 @@ class Documents:
     def suggested_namespaces(self) -> list[str]:
         """The namespaces that the user may have meant: they have constraints, and the guessed ``default`` has none."""
         states = [unit.state for unit in self.units if unit.has_guessed_namespace]
-        return sorted({name for state in states for name in suggest_namespaces(state)})
+        return sorted({name for state in states for name in namespace_hints.suggest_namespaces(state)})
 
     @property
     def notes(self) -> Iterator[str]:
         """Yield each remark once, and one note about LimitRanges and ResourceQuotas that apply to no object."""
         for remark, count in Counter(self.remarks).items():
             yield remark if count == 1 else f"{remark} ({count} times)"
-        unused = find_certainly_unused(self.unused_constraints, self.used_namespaces)
+        unused = namespace_hints.find_certainly_unused(self.unused_constraints, self.used_namespaces)
         if len(unused) == 1 and not self.members:
-            yield describe_unused(unused[0], self.used_namespaces, self.state.objects)
+            yield namespace_hints.describe_unused(unused[0], self.used_namespaces, self.state.objects)
         elif unused:
-            yield summarize_unused(unused, has_several_units=bool(self.members))
+            yield namespace_hints.summarize_unused(unused, has_several_units=bool(self.members))

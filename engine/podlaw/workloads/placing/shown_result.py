@@ -14,18 +14,13 @@ room for two of three replicas, ``has_room`` is true, but there is such a warnin
 
 from podlaw.messages.responses.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.placing import update_warnings
 from podlaw.workloads.placing.admitted_template import AdmittedTemplate
 from podlaw.workloads.placing.node_filling import NodeFiller
 from podlaw.workloads.placing.node_room import make_room_warning
 from podlaw.workloads.placing.node_trials import NodeTrials, as_further_replica
 from podlaw.workloads.placing.rollout import Rollout, RolloutOutcome, Stall
 from podlaw.workloads.placing.running_replicas import Replica
-from podlaw.workloads.placing.update_warnings import (
-    copy_room_warning,
-    find_room_warnings,
-    has_room_for_all,
-    warn_of_stall,
-)
 
 
 class ResultChooser:
@@ -49,7 +44,7 @@ class ResultChooser:
     ) -> pb.PodOnNode:
         """Return the result for a workload that needs new Pods. If all have room, it warns of the ``risk``, if any."""
         simulated = self._show_outcome(outcome)
-        if not has_room_for_all(simulated):
+        if not update_warnings.has_room_for_all(simulated):
             return simulated
         result = self._prefer_as_written(template, rollout, simulated)
         if risk:
@@ -58,13 +53,13 @@ class ResultChooser:
 
     def is_success(self, outcome: RolloutOutcome) -> bool:
         """Whether all new Pods would be shown to have room."""
-        return has_room_for_all(self._show_outcome(outcome))
+        return update_warnings.has_room_for_all(self._show_outcome(outcome))
 
     def _show_outcome(self, outcome: RolloutOutcome) -> pb.PodOnNode:
         """Return a result that has a room warning if the new Pods lack room, on the way or at the end."""
         if outcome.stall is not None:
             return self._show_stall(outcome, outcome.stall)
-        if not outcome.replaces_pods or has_room_for_all(outcome.at_end):
+        if not outcome.replaces_pods or update_warnings.has_room_for_all(outcome.at_end):
             return outcome.at_end
         return self._show_shortage(outcome)
 
@@ -95,7 +90,7 @@ class ResultChooser:
         extra_pod = self._filler.preview(outcome.new_pod)
         # If the update may still finish, the result must not say that the Pod does not fit.
         shown = extra_pod if stall.is_certain or has_room(extra_pod) else outcome.at_end
-        warn_of_stall(shown, stall.description)
+        update_warnings.warn_of_stall(shown, stall.description)
         return shown
 
     def _show_shortage(self, outcome: RolloutOutcome) -> pb.PodOnNode:
@@ -110,7 +105,7 @@ class ResultChooser:
 
         # Only some replicas fit, and the warning at the end says how many.
         # The extra Pod can show that beside a yes, or instead of a warning of its own.
-        if has_room(extra_pod) or find_room_warnings(extra_pod):
-            copy_room_warning(at_end, extra_pod)
+        if has_room(extra_pod) or update_warnings.find_room_warnings(extra_pod):
+            update_warnings.copy_room_warning(at_end, extra_pod)
             return extra_pod
         return at_end

@@ -8,13 +8,7 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any, Final
 
-from podlaw.cases.answering.own_facets import (
-    NODE_EVICTIONS,
-    POD_EVICTION,
-    node_evictions,
-    pod_eviction,
-    qualified_name,
-)
+from podlaw.cases.answering.own_facets import NODE_EVICTIONS, POD_EVICTION, node_evictions, pod_eviction, qualified_name
 from podlaw.cases.answering.request_messages import not_a_request, request_message, request_of_case
 from podlaw.engine import FieldViolation, Policy, Request, RequestError
 from podlaw.evaluation.call import evaluate

@@ -32,11 +32,7 @@ from podlaw.conformance.servers.repeated_questions import (
     ask_for_pod_requests,
     ask_in_form,
 )
-from podlaw.conformance.servers.response_comparison import (
-    ComparedFields,
-    compare_with_first,
-    compare_with_podlaw,
-)
+from podlaw.conformance.servers.response_comparison import ComparedFields, compare_with_first, compare_with_podlaw
 from podlaw.conformance.servers.response_fields import FIELDS, ExpectedFrom, Facets, list_usual_facets
 from podlaw.conformance.servers.variations import NODE_VARIATIONS, check_class_after_defaults, check_varied_node
 from podlaw.conformance.service_calls import Exchange

@@ -12,15 +12,8 @@ from typing import Any
 from podlaw.conformance.call_forms import UNKNOWN_FIELD
 from podlaw.conformance.comparison import Difference
 from podlaw.conformance.objections import Objection
+from podlaw.conformance.servers import returned_objects
 from podlaw.conformance.servers.response_fields import OBJECT, ExpectedFrom, Field
-from podlaw.conformance.servers.returned_objects import (
-    PatchError,
-    apply_patch,
-    decode_object,
-    object_differences,
-    object_field,
-    stored_part,
-)
 from podlaw.conformance.service_calls import Exchange
 from podlaw.messages.requests.objects import encode_like, is_typed, read
 from podlaw.messages.requests.request import OBJECTS
@@ -49,7 +42,7 @@ def compare_with_podlaw(
 
 def _judge_object(field: Field, first: Exchange, own: pb.Verdict, *, in_profile: bool) -> Iterator[str]:
     """Judge the returned object or the patch. A server must keep those parts of the request that podlaw keeps."""
-    name = object_field(first.request)
+    name = returned_objects.object_field(first.request)
     verdict = first.response.verdict
     if is_rejected(own) or is_rejected(verdict):
         return  # nobody stores a rejected object
@@ -59,14 +52,14 @@ def _judge_object(field: Field, first: Exchange, own: pb.Verdict, *, in_profile:
         yield f"verdict.{name} is absent"
         return
 
-    sent, expected = decode_object(first.request, name), decode_object(own, name)
+    sent, expected = returned_objects.decode_object(first.request, name), returned_objects.decode_object(own, name)
     answered = _read_resulting_object(field, verdict, name, sent)  # a patch that does not fit is a contradiction
-    if not any(object_differences(expected, answered)):
+    if not any(returned_objects.object_differences(expected, answered)):
         return  # the usual case, which needs no search for the fields that the API server would store
 
-    stored = stored_part(answered, name)
-    changes_by_server = set(object_differences(stored_part(sent, name), stored))
-    for found in object_differences(stored_part(expected, name), stored):
+    stored = returned_objects.stored_part(answered, name)
+    changes_by_server = set(returned_objects.object_differences(returned_objects.stored_part(sent, name), stored))
+    for found in returned_objects.object_differences(returned_objects.stored_part(expected, name), stored):
         if found in changes_by_server:  # it differs from the request just as from podlaw, so those two agree
             yield ExpectedFrom.REQUEST.describe(_place_in_response(found, field, name))
         elif not in_profile:
@@ -94,33 +87,33 @@ def compare_with_first(
 
 def _compare_object_with_first(field: Field, first: Exchange, repeated: pb.Verdict) -> Iterator[Difference]:
     """Yield where the object of a repeated call differs from the one that the first call has returned."""
-    name = object_field(first.request)
+    name = returned_objects.object_field(first.request)
     verdict = first.response.verdict
     if is_rejected(verdict):
         return  # nobody stores a rejected object
     if field.facet == OBJECT and not verdict.HasField(name) and not repeated.HasField(name):
         return  # both calls agree in returning none
 
-    sent = decode_object(first.request, name)
+    sent = returned_objects.decode_object(first.request, name)
     try:
         answered = _read_resulting_object(field, repeated, name, sent)
-    except PatchError as error:
+    except returned_objects.PatchError as error:
         yield Difference(field.name, "a patch that fits", json.dumps(f"cannot be applied: {error}", ensure_ascii=False))
         return
 
     # A server that has returned no object has shown no change, so the caller would store what it has sent.
-    expected = decode_object(verdict, name) if verdict.HasField(name) else sent
+    expected = returned_objects.decode_object(verdict, name) if verdict.HasField(name) else sent
     returned = getattr(repeated, name)
     if field.facet == OBJECT and is_typed(returned):  # such a message has only some of Kubernetes' fields
         _input, kind = OBJECTS[name]
         expected = read(encode_like(returned, expected), path="", kind=kind, errors=[])
-    for found in object_differences(expected, answered):
+    for found in returned_objects.object_differences(expected, answered):
         yield _place_in_response(found, field, name)
 
 
 def _describe_wrong_form(exchange: Exchange) -> str | None:
     """Say how the returned object differs from the form in which it was sent; None if it does not."""
-    name = object_field(exchange.request)
+    name = returned_objects.object_field(exchange.request)
     sent = getattr(exchange.request, name)
     returned = getattr(exchange.response.verdict, name)
     sent_form = sent.WhichOneof("form")
@@ -144,8 +137,8 @@ def _has_unknown_field(message: pb.KubernetesObject) -> bool:
 def _read_resulting_object(field: Field, verdict: pb.Verdict, name: str, sent: Any) -> Any:
     """Return the object that a caller gets from a field; raise :class:`PatchError` if a patch does not fit."""
     if field.facet == OBJECT:
-        return decode_object(verdict, name)
-    return apply_patch(verdict, sent)
+        return returned_objects.decode_object(verdict, name)
+    return returned_objects.apply_patch(verdict, sent)
 
 
 def _place_in_response(found: Difference, field: Field, name: str) -> Difference:

@@ -16,13 +16,7 @@ from pathlib import Path
 from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.units.subjects import Source, Subject
 from podlaw.repositories.delivery.target_paths import list_deployed_paths
-from podlaw.repositories.deployers.applied_settings import (
-    has_other_values,
-    is_ignored_by_flux,
-    is_other_release,
-    list_unknown_values,
-    needs_other_namespace,
-)
+from podlaw.repositories.deployers import applied_settings
 from podlaw.repositories.deployers.gitops import Content, DeployedFolder
 from podlaw.repositories.dividing.units import PLAIN, UnitReader, Units
 from podlaw.repositories.inputs.files import real
@@ -51,8 +45,8 @@ class Contents:
     def _closest_content(self, path: Path, target: DeployedFolder) -> Content:
         def rank_differences(content: Content) -> tuple[bool, bool, int, bool]:
             return (
-                content.is_chart and has_other_values(content.settings, target),
-                is_other_release(content, target),
+                content.is_chart and applied_settings.has_other_values(content.settings, target),
+                applied_settings.is_other_release(content, target),
                 len(content.moved_by(target)),
                 target.cluster not in content.unit.clusters,
             )
@@ -84,8 +78,8 @@ def unapplied_settings(target: DeployedFolder, contents: Sequence[Content]) -> l
     """Return the settings of a target that podlaw has not applied to its contents, including those in files."""
     names = list(target.unapplied)
     if is_chart(target.folder):
-        names += list_unknown_values(target)
-        if any(needs_other_namespace(content.settings, target) for content in contents):
+        names += applied_settings.list_unknown_values(target)
+        if any(applied_settings.needs_other_namespace(content.settings, target) for content in contents):
             names.append("the namespace that its chart depends on")
     elif not target.is_flux and target.folder.is_relative_to(target.top):
         names += ["a chart together with a kustomization"] if os.path.isfile(target.folder / CHART) else []  # noqa: PTH113
@@ -93,7 +87,7 @@ def unapplied_settings(target: DeployedFolder, contents: Sequence[Content]) -> l
         names += ["Helm values"] if target.inline else []
     if target.is_flux:
         files = {real(subject.file) for content in contents for subject in content.objects}
-        names += [".sourceignore"] if is_ignored_by_flux(target, files) else []
+        names += [".sourceignore"] if applied_settings.is_ignored_by_flux(target, files) else []
     return list(dict.fromkeys(names))
 
 

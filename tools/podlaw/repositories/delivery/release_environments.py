@@ -20,13 +20,7 @@ from collections.abc import Iterable, Sequence
 from itertools import combinations
 
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE, may_be_same
-from podlaw.manifests.reach.folder_names import (
-    closeness,
-    differ_in_environment,
-    environments_in,
-    is_environment,
-    split_path,
-)
+from podlaw.manifests.reach import folder_names
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
 from podlaw.repositories.deployers.gitops import Content
@@ -42,8 +36,8 @@ def sort_constraints(
         return _mix_environments([release_path, path], namespace)
 
     def is_doubtful(item: Definition) -> bool:
-        names = (name for path in _list_paths(item) for name in split_path(path))
-        has_foreign_folder = any(is_environment(name) and is_foreign(name) for name in names)
+        names = (name for path in _list_paths(item) for name in folder_names.split_path(path))
+        has_foreign_folder = any(folder_names.is_environment(name) and is_foreign(name) for name in names)
         is_here = item.constraint.namespace in (namespace, EVERYWHERE)
         return item.constraint.kind == LIMIT_RANGE and is_here and not has_foreign_folder
 
@@ -89,7 +83,7 @@ def _has_better_variant(item: Definition, others: Iterable[Definition], release_
 
 def _prefers(release_path: str, path: str, other: str) -> bool:
     """Whether a release has the names that set a path apart: ``apps/eu`` prefers ``limits/eu`` to ``limits/us``."""
-    release, first, second = (set(split_path(text)) for text in (release_path, path, other))
+    release, first, second = (set(folder_names.split_path(text)) for text in (release_path, path, other))
     only_in_first = first - second
     only_in_second = second - first
     return bool(only_in_first) and only_in_first <= release and release.isdisjoint(only_in_second)
@@ -102,7 +96,7 @@ def leaves_choice(release_path: str, namespace: str, contents: Sequence[Content]
         of_kind = [item for item in here if item.constraint.kind == kind]
         owners = {item.owner.name for item in of_kind}
         # `limits/eu.yaml` and `limits/us.yaml` have one owner, but only the first fits `apps/eu`.
-        similarities = {closeness(release_path, item.path, counts_words=True) for item in of_kind}
+        similarities = {folder_names.closeness(release_path, item.path, counts_words=True) for item in of_kind}
         if len(owners) > 1 or len(similarities) > 1:
             return True
 
@@ -115,10 +109,10 @@ def leaves_choice(release_path: str, namespace: str, contents: Sequence[Content]
 
 def _mix_environments(paths: Iterable[str], namespace: str) -> bool:
     """Whether two paths are for different environments. In a namespace such as ``shop-prod``, they never are."""
-    if environments_in(namespace):
+    if folder_names.environments_in(namespace):
         return False
-    one_per_environment = {frozenset(environments_in(path)): path for path in paths}
-    return any(differ_in_environment(*pair) for pair in combinations(one_per_environment.values(), 2))
+    one_per_environment = {frozenset(folder_names.environments_in(path)): path for path in paths}
+    return any(folder_names.differ_in_environment(*pair) for pair in combinations(one_per_environment.values(), 2))
 
 
 def path_of(subject: Subject, unit: Documents) -> str:

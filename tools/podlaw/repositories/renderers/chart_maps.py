@@ -19,20 +19,9 @@ from podlaw.manifests.json_path import at, items_at
 from podlaw.manifests.units.subjects import FieldInFile, Source
 from podlaw.repositories.inputs.files import Files, real
 from podlaw.repositories.inputs.settings import UnitSettings
+from podlaw.repositories.renderers import source_maps
 from podlaw.repositories.renderers.chart_values import ChartValues, ValuesFile, find_lookalikes
 from podlaw.repositories.renderers.charts import CHART, dependencies, local_folder
-from podlaw.repositories.renderers.source_maps import (
-    Location,
-    Section,
-    SourceMap,
-    decode_object,
-    find_place,
-    find_places,
-    first_group,
-    kind_of,
-    name_of,
-    split_objects,
-)
 from podlaw.repositories.renderers.template_literals import literal_lines
 
 _KEY: Final = re.compile(rb"([ -]*)([\w./-]+):")
@@ -66,7 +55,7 @@ class _Position(NamedTuple):
     depth: int
 
 
-class ChartMap(SourceMap):
+class ChartMap(source_maps.SourceMap):
     """Traces the output of Helm to values files, else to templates. Of the unit's values files, the last one wins."""
 
     def __init__(self, files: Files, settings: UnitSettings) -> None:
@@ -77,9 +66,9 @@ class ChartMap(SourceMap):
     def sources(self, output: bytes, chart: Path) -> Iterator[Source]:
         """Yield each object of a rendering, with the functions that trace its fields."""
         template = _Template(chart / CHART, self._values)
-        for text in split_objects(output):
+        for text in source_maps.split_objects(output):
             if _SOURCE.match(text):  # else it comes from the same template as the object before it
-                template = self._find_template(chart, Path(first_group(_SOURCE, text)).parts, self._values)
+                template = self._find_template(chart, Path(source_maps.first_group(_SOURCE, text)).parts, self._values)
             yield Source(
                 self._files.label(template.file),
                 text,
@@ -114,7 +103,7 @@ class ChartMap(SourceMap):
                 candidates.append(local_folder(chart, entry, self._files) or chart / "charts" / str(entry.get("name")))
         return next((folder for folder in candidates if self._files.mapping(folder / CHART)), None)
 
-    def _locate(self, template: _Template, text: bytes, path: FieldPath) -> Location:
+    def _locate(self, template: _Template, text: bytes, path: FieldPath) -> source_maps.Location:
         """Return the place that a finding points at: a value if one is known, else a line of the template."""
         field = path[1:]
         if field:
@@ -131,11 +120,11 @@ class ChartMap(SourceMap):
         position = _follow_field(section, text, field)
         return label, position.line, position.column
 
-    def _locate_in_application(self, text: bytes, field: FieldPath) -> Location | None:
+    def _locate_in_application(self, text: bytes, field: FieldPath) -> source_maps.Location | None:
         """Return where the Application of a release has the amount of a field among its own values."""
         if self._inline is None:
             return None
-        amount = str(at(decode_object(text), field))
+        amount = str(at(source_maps.decode_object(text), field))
         overrides = {FieldInFile(file, (0,)): self._files.mapping(file) for file in self._inline.override_files}
         for place in find_lookalikes(overrides, amount, field):
             if not place.suffix:  # a bare number there is rather the tag of an image
@@ -152,11 +141,13 @@ class ChartMap(SourceMap):
 
     def _trace(self, template: _Template, text: bytes, path: FieldPath) -> FieldInFile | None:
         """Return the value that a fix has to change or add."""
-        return find_place(partial(self._find_value, template, text), decode_object(text), path[1:])
+        return source_maps.find_place(
+            partial(self._find_value, template, text), source_maps.decode_object(text), path[1:]
+        )
 
     def _guess(self, template: _Template, text: bytes, path: FieldPath) -> list[FieldInFile]:
         """Return the values and lines that look like an amount. Only rendering can tell which one sets it."""
-        rendered = decode_object(text)
+        rendered = source_maps.decode_object(text)
 
         def find_similar(field: FieldPath) -> Iterator[FieldInFile]:
             amount = str(at(rendered, field))
@@ -165,7 +156,7 @@ class ChartMap(SourceMap):
                 partials = sorted(template.file.parent.glob("_*"))  # such as _helpers.tpl
                 yield from islice(literal_lines([template.file, *partials], field, amount), _MAX_GUESSES)
 
-        return list(dict.fromkeys(find_places(find_similar, rendered, path[1:])))
+        return list(dict.fromkeys(source_maps.find_places(find_similar, rendered, path[1:])))
 
     def _find_value(self, template: _Template, text: bytes, field: FieldPath) -> FieldInFile | None:
         """Return the value that sets a field, or else the nearest one above it."""
@@ -176,15 +167,17 @@ class ChartMap(SourceMap):
             if depth:
                 expression = _expression_at(section, line)
 
-        return ChartValues(self._files, template.layers).setting(expression, decode_object(text), field, depth)
+        return ChartValues(self._files, template.layers).setting(
+            expression, source_maps.decode_object(text), field, depth
+        )
 
-    def _section_of(self, template: _Template, text: bytes) -> Section | None:
+    def _section_of(self, template: _Template, text: bytes) -> source_maps.Section | None:
         if template.file.name == CHART:
             return None
-        return self._find_section(template.file, kind_of(text), name_of(text))
+        return self._find_section(template.file, source_maps.kind_of(text), source_maps.name_of(text))
 
 
-def _follow_field(section: Section, text: bytes, field: FieldPath) -> _Position:
+def _follow_field(section: source_maps.Section, text: bytes, field: FieldPath) -> _Position:
     """Follow a field of a rendered object through its template, by indentation, while only one line can be meant."""
     position = _Position(section.start, column=1, depth=0)
     if not field:
@@ -203,7 +196,7 @@ def _follow_field(section: Section, text: bytes, field: FieldPath) -> _Position:
     return position
 
 
-def _keys_in(section: Section) -> Iterator[_Key]:
+def _keys_in(section: source_maps.Section) -> Iterator[_Key]:
     for number, line in enumerate(section.text.split(b"\n"), section.line):
         if match := _KEY.match(line):
             yield _Key(number, indent=len(match[1]), name=match[2].decode())
@@ -221,14 +214,14 @@ def _choose_key(matches: Sequence[_Key], text: bytes, field: FieldPath) -> _Key 
         return matches[0] if len(matches) == 1 else None
 
     # In a list, keys and rendered items can be paired only if no loop or condition has changed their number.
-    items = items_at(at(decode_object(text), field[:-2]))
+    items = items_at(at(source_maps.decode_object(text), field[:-2]))
     with_key = [number for number, item in enumerate(items) if isinstance(item, dict) and field[-1] in item]
     if len(matches) != len(with_key) or index not in with_key:
         return None
     return matches[with_key.index(index)]
 
 
-def _expression_at(section: Section, line: int) -> str:
+def _expression_at(section: source_maps.Section, line: int) -> str:
     """Return the text that creates the value of the key in a line; "" if that value is a literal."""
     lines = section.text.split(b"\n")
     index = line - section.line

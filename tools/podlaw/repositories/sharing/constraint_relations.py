@@ -25,12 +25,7 @@ from pathlib import PurePosixPath
 from typing import Final
 
 from podlaw.manifests.reach.clusters import are_apart
-from podlaw.manifests.reach.folder_names import (
-    closeness,
-    differ_in_environment,
-    environments_in,
-    is_environment,
-)
+from podlaw.manifests.reach.folder_names import closeness, differ_in_environment, environments_in, is_environment
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import is_from_chart
 from podlaw.repositories.dividing.shared_constraints import Definition
