@@ -8,9 +8,9 @@ import sys
 if {"podlaw.server.worker", "podlaw.cli.page.loader"} & set(sys.orig_argv):
     from copy import copy
 
-    from podlaw.server import preparation
+    from podlaw.engine import precompilation
 
-    precompile = preparation.precompile
+    precompile = precompilation.precompile
 
     def precompile_default_version(policy):
         if not policy.rules.keys.is_shipped:
@@ -18,4 +18,4 @@ if {"podlaw.server.worker", "podlaw.cli.page.loader"} & set(sys.orig_argv):
             policy.minors = (policy.default_minor,)
         return precompile(policy)
 
-    preparation.precompile = precompile_default_version
+    precompilation.precompile = precompile_default_version

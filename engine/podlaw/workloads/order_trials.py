@@ -63,11 +63,11 @@ def list_competitors(answers: Iterable[Answer], documents: Documents, ask: Ask) 
     units = {unit.name: unit for unit in documents.units}
     samples = {(answer.unit, answer.subject.namespace): answer for answer in answers if len(answer.limit_ranges) > 1}
     trials_of = cache(lambda unit, kubernetes: Trials(units[unit], kubernetes, ask))
-    defaults = RangeDefaults()
+    defaults: dict[str, RangeDefaults] = defaultdict(RangeDefaults)
     competitors = defaultdict(set)
     for (unit, namespace), answer in samples.items():
         kubernetes = answer.version.minor if answer.version else ""
-        if defaults.order_matters(trials_of(unit, kubernetes), namespace, answer.limit_ranges):
+        if defaults[unit].order_matters(trials_of(unit, kubernetes), namespace, answer.limit_ranges):
             for limit_range in answer.limit_ranges[1:]:
                 competitors[_name_of(limit_range)].add(namespace)
     return competitors

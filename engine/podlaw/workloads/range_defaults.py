@@ -23,7 +23,7 @@ class DefaultAmounts(NamedTuple):
 
 
 class RangeDefaults:
-    """Remembers its results, which hold for all units."""
+    """Remembers its results by the version of Kubernetes and the specs of the LimitRanges."""
 
     def __init__(self) -> None:
         self._known: dict[Hashable, DefaultAmounts | None] = {}

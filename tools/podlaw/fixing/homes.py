@@ -11,7 +11,7 @@ from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.guard import FixGuard, Objection
 from podlaw.fixing.origins import copy_around
 from podlaw.fixing.proposals import Proposal, files_of
-from podlaw.manifests.documents import KUSTOMIZATIONS
+from podlaw.manifests.files.file_decoder import KUSTOMIZATIONS
 from podlaw.repositories.dividing.units import PLAIN
 from podlaw.repositories.inputs.drafts import Draft, DraftJob
 from podlaw.repositories.inputs.files import Files

@@ -9,7 +9,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from podlaw.manifests.documents import KUSTOMIZATIONS
+from podlaw.manifests.files.file_decoder import KUSTOMIZATIONS
 from podlaw.manifests.problems.notices import GAP, UNAPPLIED_PATCH, Notice
 from podlaw.manifests.units.contents import Documents
 from podlaw.repositories.dividing.gaps import note_gap, withdraw_admission

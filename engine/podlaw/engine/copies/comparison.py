@@ -10,13 +10,7 @@ That gives three :class:`CopiedDeclaration` objects, of which only one has ``edi
 from collections.abc import Iterator, Sequence
 
 from podlaw.engine.checker.dependencies import find_used_words
-from podlaw.engine.copies.fingerprints import (
-    Declaration,
-    digest_by_minor,
-    find_differing_minors,
-    find_source,
-    group_variants,
-)
+from podlaw.engine.copies import fingerprints
 from podlaw.engine.loading.declarations import list_definitions
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.released_copies import is_released, is_released_name
@@ -32,9 +26,9 @@ class CopiedDeclaration(Record, frozen=True):
     """For a rule, the name of its findings."""
     rule_set: RuleSet
     """The folder's file."""
-    variants: Sequence[Declaration]
+    variants: Sequence[fingerprints.Declaration]
     """Its text for each range of Kubernetes versions; most have only one."""
-    originals: Sequence[Declaration]
+    originals: Sequence[fingerprints.Declaration]
     """Empty if only an earlier release had this definition or table."""
     edited_minors: tuple[str, ...]
     """The Kubernetes versions for which the author has changed its text."""
@@ -93,15 +87,17 @@ def _compare_copy(
     copy: RuleSet, original: RuleSet, base: Sequence[RuleSet], minors: Sequence[str]
 ) -> Iterator[CopiedDeclaration]:
     """Yield the declarations of a file that has the name of an extended rule set, without the author's own helpers."""
-    source = find_source(copy, original, minors)
-    originals_by_name = group_variants(original)
-    for name, variants in group_variants(copy).items():
+    source = fingerprints.find_source(copy, original, minors)
+    originals_by_name = fingerprints.group_variants(original)
+    for name, variants in fingerprints.group_variants(copy).items():
         originals = originals_by_name.get(name) or _find_namesake(variants[0], base)
         if originals and not _compare_variants(variants, originals, minors):
             yield CopiedDeclaration(name, copy, variants, originals, ())
         elif originals or is_released_name(name):
-            edited_minors = find_differing_minors(variants, source, minors)
-            has_changed = not (edited_minors and originals) or bool(find_differing_minors(originals, source, minors))
+            edited_minors = fingerprints.find_differing_minors(variants, source, minors)
+            has_changed = not (edited_minors and originals) or bool(
+                fingerprints.find_differing_minors(originals, source, minors)
+            )
             yield CopiedDeclaration(name, copy, variants, originals, edited_minors, has_changed)
 
 
@@ -111,21 +107,21 @@ def _compare_namesakes(
     """Yield the definitions and tables of any other file that seem meant to change those of the extended policy."""
     declared = {item.name for _, item in list_definitions([rule_set]) if not is_released(rule_set, item)}
     candidates = declared - own_words
-    for name, variants in group_variants(rule_set).items():
+    for name, variants in fingerprints.group_variants(rule_set).items():
         if name in candidates and (originals := _find_namesake(variants[0], base)):
             yield CopiedDeclaration(name, rule_set, variants, originals, _compare_variants(variants, originals, minors))
 
 
 def _compare_variants(
-    variants: Sequence[Declaration], originals: Sequence[Declaration], minors: Sequence[str]
+    variants: Sequence[fingerprints.Declaration], originals: Sequence[fingerprints.Declaration], minors: Sequence[str]
 ) -> tuple[str, ...]:
     """Return the Kubernetes versions in which two declarations differ."""
-    now = digest_by_minor(variants, minors)
-    before = digest_by_minor(originals, minors)
+    now = fingerprints.digest_by_minor(variants, minors)
+    before = fingerprints.digest_by_minor(originals, minors)
     return tuple(minor for minor in minors if now[minor] != before[minor])
 
 
-def _find_namesake(copy: Declaration, base: Sequence[RuleSet]) -> list[Declaration]:
+def _find_namesake(copy: fingerprints.Declaration, base: Sequence[RuleSet]) -> list[fingerprints.Declaration]:
     """Return the variants of the table, or of the definition with the same parameter types, that has a copy's name."""
     namesakes = [other for _, other in list_definitions(base) if other.name == copy.name and _is_alike(other, copy)]
     if not namesakes:
@@ -135,11 +131,11 @@ def _find_namesake(copy: Declaration, base: Sequence[RuleSet]) -> list[Declarati
     return [declaration for declaration in namesakes if declaration.place.file == nearest.place.file]
 
 
-def _is_alike(first: Declaration, second: Declaration) -> bool:
+def _is_alike(first: fingerprints.Declaration, second: fingerprints.Declaration) -> bool:
     if isinstance(first, Definition) and isinstance(second, Definition):
         return [type_ for _, type_ in first.given] == [type_ for _, type_ in second.given]
     return isinstance(first, Table) and isinstance(second, Table)
 
 
-def _get_subfolder(declaration: Declaration) -> str:
+def _get_subfolder(declaration: fingerprints.Declaration) -> str:
     return declaration.place.file.split("/")[1]

@@ -16,19 +16,11 @@ from typing import Any
 from podlaw.analysis.node_report import NodeSurvey
 from podlaw.engine import RequestError
 from podlaw.evaluation.doubts.unknown_requests import why_requests_unknown
+from podlaw.evaluation.nodes import pod_eviction
 from podlaw.evaluation.nodes.node_conclusions import FitConclusions, NodeConclusions, Unknown, read_conclusions
 from podlaw.evaluation.nodes.node_findings import add_findings
 from podlaw.evaluation.nodes.node_results import ASSUMED_USAGE, NEW_POD_PATH, NodeResults
 from podlaw.evaluation.nodes.pod_details import add_resources, add_usage
-from podlaw.evaluation.nodes.pod_eviction import (
-    PodForecast,
-    decide_eviction,
-    find_own_eviction,
-    forecasts_by_pod,
-    list_victims,
-    update_unknowns,
-    without_eviction_unknowns,
-)
 from podlaw.evaluation.nodes.pod_fit import decide_fit, find_fit_unknowns, find_missing_input
 from podlaw.evaluation.nodes.pod_results import read_pod
 from podlaw.manifests.json_path import text_at
@@ -57,7 +49,7 @@ def node_messages(survey: NodeSurvey) -> tuple[pb.PodOnNode | None, pb.NodeRepor
     for shortage in results.forecast.shortages:
         fill_message(report.pressures.add(), shortage)
 
-    forecasts = forecasts_by_pod(results)
+    forecasts = pod_eviction.forecasts_by_pod(results)
     pods = {}
     for path, manifest in results.list_pods().items():
         pods[path] = pb.PodOnNode(object=_refer_to(manifest), about=path, node_name=report.name)
@@ -75,44 +67,48 @@ def node_messages(survey: NodeSurvey) -> tuple[pb.PodOnNode | None, pb.NodeRepor
     return new_pod, report
 
 
-def _fill_other_pod(pod: pb.PodOnNode, forecast: PodForecast, results: NodeResults) -> None:
+def _fill_other_pod(pod: pb.PodOnNode, forecast: pod_eviction.PodForecast, results: NodeResults) -> None:
     """Describe a Pod that is on the node already."""
     pod_results = read_pod(results, pod.about)
     conclusions = pod_results.conclusions
     unknown_resources = add_resources(pod, conclusions)
     add_usage(pod, forecast)
 
-    unknowns = update_unknowns([*pod_results.unanswered, *unknown_resources], forecast)
+    unknowns = pod_eviction.update_unknowns([*pod_results.unanswered, *unknown_resources], forecast)
     unknowns += [unknown for unknown in conclusions.not_modelled if unknown.part != "fit"]
     _add_unknown(pod, unknowns)
 
     is_modelled = conclusions.models("eviction")
-    eviction = decide_eviction(forecast, None, unknowns, is_modelled=is_modelled, has_signal=results.has_signal)
+    eviction = pod_eviction.decide_eviction(
+        forecast, None, unknowns, is_modelled=is_modelled, has_signal=results.has_signal
+    )
     pod.eviction.CopyFrom(eviction)
 
 
-def _fill_new_pod(pod: pb.PodOnNode, forecast: PodForecast, results: NodeResults) -> None:
+def _fill_new_pod(pod: pb.PodOnNode, forecast: pod_eviction.PodForecast, results: NodeResults) -> None:
     """Describe the Pod of the request. Unlike the others, it has a fit, and can get other Pods evicted."""
     pod_results = read_pod(results, pod.about)
     conclusions = pod_results.conclusions
     fit = read_conclusions(FitConclusions, pod_results.fit)
     arrival = results.read_arrival()  # what keeps it off the node, and which Pods it gets evicted
-    own_eviction = find_own_eviction(results.read_forecast_alone(), forecast)
+    own_eviction = pod_eviction.find_own_eviction(results.read_forecast_alone(), forecast)
     unknown_resources = add_resources(pod, conclusions)
     add_usage(pod, forecast)
 
     unknowns = [*pod_results.unanswered, *unknown_resources, *find_missing_input(fit)]
-    unknowns = update_unknowns(unknowns, forecast)
+    unknowns = pod_eviction.update_unknowns(unknowns, forecast)
     unknowns += _find_arrival_unknowns(fit, arrival, results.survey)
     if own_eviction is not None:  # its own usage gets it evicted, whatever else is unknown
-        unknowns = without_eviction_unknowns(unknowns)
+        unknowns = pod_eviction.without_eviction_unknowns(unknowns)
     # What the rules do not model, such as pressure on Windows, comes last so that no step above can remove it.
     unknowns += conclusions.not_modelled
     _add_unknown(pod, unknowns)
 
     is_modelled = conclusions.models("eviction")
-    eviction = decide_eviction(forecast, own_eviction, unknowns, is_modelled=is_modelled, has_signal=results.has_signal)
-    eviction.victims.extend(list_victims(arrival, is_modelled=is_modelled))
+    eviction = pod_eviction.decide_eviction(
+        forecast, own_eviction, unknowns, is_modelled=is_modelled, has_signal=results.has_signal
+    )
+    eviction.victims.extend(pod_eviction.list_victims(arrival, is_modelled=is_modelled))
     if results.is_new_pod_on_node:
         _add_sentence(eviction, results.forecast.disk_assumption)
     pod.eviction.CopyFrom(eviction)

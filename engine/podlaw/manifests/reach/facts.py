@@ -20,12 +20,11 @@ from podlaw.engine.values.grouping import grouped
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE, may_be_same
 from podlaw.manifests.problems.variables import VARIABLE
 from podlaw.manifests.reach.clusters import are_apart
-from podlaw.manifests.reach.folder_names import split_path, words_in
 from podlaw.manifests.reach.groups import Group
 from podlaw.manifests.reach.layout import Layout
 from podlaw.manifests.reach.positions import Constraint, Position, are_disjoint
-from podlaw.manifests.units.contents import Documents
-from podlaw.manifests.units.subjects import ObjectKey, Subject
+from podlaw.manifests.reach.unit_variants import UnitVariants
+from podlaw.manifests.units.subjects import Subject
 
 
 class Reach:
@@ -34,7 +33,7 @@ class Reach:
     def __init__(self, constraints: Iterable[Constraint], workloads: Iterable[Group], layout: Layout) -> None:
         self.layout = layout
         self.constraints: dict[str, list[Constraint]] = defaultdict(list)
-        self._certain_clusters: dict[Hashable, set[str]] = defaultdict(set)
+        self._certain_clusters: dict[tuple[str, Hashable], set[str]] = defaultdict(set)
         """The clusters that certainly get a constraint, or an equal one from another unit."""
         for constraint in constraints:
             self.constraints[constraint.position.namespace].append(constraint)
@@ -43,8 +42,7 @@ class Reach:
 
         self._variable_namespaces = list(filter(VARIABLE.search, self.constraints))
         self.candidates = cache(self._find_candidates)
-        self._variants = cache(self._find_variants)
-        self._definitions = cache(_list_definitions)
+        self._variants = UnitVariants(self.workloads)
 
     def could_reach(self, position: Position, file: str | None, workloads: Group) -> bool:
         """Whether no fact keeps an object from some workloads. The ``file`` matters only for a constraint."""
@@ -63,14 +61,14 @@ class Reach:
         """Whether no fact keeps some objects without Pods, such as autoscalers, from some workloads."""
         unit = podless.position.unit
         path = podless.subjects[0].file if unit.name in self.layout.plain_file_units else unit.name
-        is_for_other_variant = bool(self._list_variants_like(path, workloads))
-        return not is_for_other_variant and self.could_reach(podless.position, None, workloads)
+        could_reach = self.could_reach(podless.position, None, workloads)
+        return could_reach and not self._variants.list_named_like(path, workloads)
 
     def comes_with(self, constraint: Constraint, position: Position) -> bool:
         """Whether a constraint is certainly deployed wherever the object at a position is."""
         file = constraint.subject.file
         is_for_all = file in self.layout.picked_files or file in self.layout.common_files
-        if is_for_all or constraint.position.applied_with == position.applied_with:
+        if is_for_all or constraint.position.applied_with == position.applied_with:  # as in one chart
             return True
         clusters = self._certain_clusters[constraint.position.namespace, constraint.content]
         return bool(position.clusters) and position.clusters <= clusters
@@ -82,20 +80,7 @@ class Reach:
         if self.layout.are_listed_apart(second.unit, first.unit):
             return True
         in_other_clusters = are_apart(first.clusters, second.clusters, self.layout.deployments.are_different)
-        return in_other_clusters or self._share_object(first, second)
-
-    def _share_object(self, first: Position, second: Position) -> bool:
-        """Whether two units would define the same object, if an object without a namespace joined the other."""
-        smaller_unit, larger_unit = sorted((self._definitions(first.unit), self._definitions(second.unit)), key=len)
-        namespaces = {first.namespace, second.namespace}
-        interchangeable = {*namespaces, "default"} if EVERYWHERE in namespaces else set()  # see `_list_definitions`
-        for (kind, namespace, name), subject in smaller_unit.items():
-            possible_namespaces = interchangeable if namespace in interchangeable else {namespace}
-            for other_namespace in possible_namespaces:
-                other = larger_unit.get((kind, other_namespace, name))
-                if other is not None and not _is_same_plain_object(subject, other):
-                    return True
-        return False
+        return in_other_clusters or self._variants.collide(first, second)
 
     def _find_candidates(self, workloads: Group) -> list[Constraint]:
         """Return the constraints that some workloads could get, including those that they have got."""
@@ -110,61 +95,28 @@ class Reach:
             return False
         if workloads.has_got(constraint):
             return True
-        return not self._is_replaced(constraint, workloads) and not self._is_paired(constraint, workloads)
+        if self._is_replaced(constraint, workloads):
+            return False
+        paired = self._variants.list_named_like(constraint.path, workloads)
+        return not any(variant.has_got(constraint) for variant in paired)
 
     def _is_replaced(self, constraint: Constraint, workloads: Group) -> bool:
         """Whether the user has chosen another constraint of the same kind and name for some workloads."""
         loser = constraint.subject
         if constraint.position.namespace not in (workloads.namespace, EVERYWHERE):
-            return False  # they would meet in another namespace than that of the applied ones
+            return False  # it is not in the namespace in which podlaw has applied the others
         for winner in workloads.applied:
             if (winner.kind, winner.name) != (loser.kind, loser.name):
                 continue
             if loser.file in self.layout.picked_files or winner.file in self.layout.picked_files:
-                return True
+                return True  # the user has passed one of them on purpose, and reading has decided between them
             if winner.namespace == loser.namespace and _is_order_chosen(winner, loser):
-                # The later of two namesakes wins, but only within one unit.
+                # Reading has kept the later of the two, but their order counts only if they are in one unit.
                 return any(subject.place == winner.place for subject in constraint.position.unit.subjects)
         return False
-
-    def _is_paired(self, constraint: Constraint, workloads: Group) -> bool:
-        """Whether a constraint belongs to another variant, as ``limits/prd`` does if ``web/prd`` gets it."""
-        return any(variant.has_got(constraint) for variant in self._list_variants_like(constraint.path, workloads))
-
-    def _list_variants_like(self, path: str, workloads: Group) -> list[Group]:
-        """For the path ``limits/prd`` and the workloads of ``web/test``, return the same workloads in ``web/prd``."""
-        foreign = set(split_path(path)) - words_in(workloads.position.unit.name)  # "limits" and "prd"
-        return [one for one in self._variants(workloads) if foreign.intersection(split_path(one.position.unit.name))]
-
-    def _find_variants(self, workloads: Group) -> list[Group]:
-        """Return the same workloads in the units beside their own: for ``web/test``, those in ``web/prd``."""
-        unit = workloads.position.unit
-        keys = {subject.object_key for subject in workloads.subjects}
-        return [
-            others
-            for others in self.workloads.get(workloads.position.namespace, ())
-            if any(subject.object_key in keys for subject in others.subjects)
-            and _differ_in_one_name(unit.name, others.position.unit.name)
-        ]
 
 
 def _is_order_chosen(first: Subject, second: Subject) -> bool:
     """Whether the user has put two objects in order, in one file or with ``-f``. The order in a folder says nothing."""
     is_found_in_folder = first.source is not None and first.source.is_discovered
     return first.file == second.file or not is_found_in_folder
-
-
-def _list_definitions(unit: Documents) -> dict[ObjectKey, Subject]:
-    """Return the objects of a unit. One without a namespace is listed under the guessed one, usually ``default``."""
-    return {subject.object_key: subject for subject in unit.subjects}
-
-
-def _differ_in_one_name(path: str, other: str) -> bool:
-    first, second = split_path(path), split_path(other)
-    return len(first) == len(second) and len(set(first) - set(second)) == 1
-
-
-def _is_same_plain_object(first: Subject, second: Subject) -> bool:
-    """Whether both are one object of a plain file, which podlaw has copied to each cluster that it guessed."""
-    is_from_plain_file = first.source is not None and first.source.origin is None  # only a rendering has an origin
-    return is_from_plain_file and first.place == second.place

@@ -39,7 +39,7 @@ class QuotaUsers:
         podless = dict.fromkeys(group for quota in quotas for group in self.list_podless(workloads, quota))
         if not podless:
             return
-        neighbors = self.list_certain_neighbors(workloads, quotas[0])  # all these quotas are in one namespace
+        neighbors = self.list_certain_neighbors(workloads, quotas[0])  # all of them were applied in one namespace
         strays = _select_strays(podless, workloads, neighbors)
         counted = [group for group in podless if group not in strays]
 

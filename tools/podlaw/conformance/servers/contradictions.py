@@ -17,14 +17,8 @@ from podlaw.cases.answering.own_facets import qualified_name
 from podlaw.conformance.case_files.amounts import is_same_amount
 from podlaw.conformance.case_files.field_selectors import DECISION_PARTS, find_compared_facet
 from podlaw.conformance.objections import Objection
+from podlaw.conformance.servers import returned_objects
 from podlaw.conformance.servers.response_fields import CAUSES_PRESSURE, OBJECT_PARTS
-from podlaw.conformance.servers.returned_objects import (
-    PatchError,
-    apply_patch,
-    decode_object,
-    object_differences,
-    object_field,
-)
 from podlaw.conformance.service_calls import Exchange
 from podlaw.messages.responses.outcome import ADMISSIONS, is_rejected, outcome_of
 from podlaw.v1 import policy_pb2 as pb
@@ -55,7 +49,9 @@ def find_contradictions(
 def _check_decision(exchange: Exchange) -> Iterator[str]:
     """Compare ``outcome`` and ``allowed`` with the findings."""
     request, response = exchange.request, exchange.response
-    if not (object_field(request) or request.limit_ranges or request.resource_quotas):  # there is nothing to admit
+    if not (
+        returned_objects.object_field(request) or request.limit_ranges or request.resource_quotas
+    ):  # there is nothing to admit
         return
     decision = ADMISSIONS[outcome_of(response.verdict)]
     # Another implementation may explain its doubt in `reason` alone. That contradicts only a recorded outcome.
@@ -73,19 +69,19 @@ def _check_decision(exchange: Exchange) -> Iterator[str]:
 
 def _check_patch(exchange: Exchange) -> Iterator[str]:
     """Apply the patch as a caller would, and compare the result with the returned object."""
-    field, verdict = object_field(exchange.request), exchange.response.verdict
+    field, verdict = returned_objects.object_field(exchange.request), exchange.response.verdict
     if not field or is_rejected(verdict):  # nobody stores a rejected object
         return
     if not verdict.json_patch and not verdict.HasField(field):  # a facet notices this, if it needs them
         return
 
     try:
-        patched = apply_patch(verdict, decode_object(exchange.request, field))
-    except PatchError as error:
+        patched = returned_objects.apply_patch(verdict, returned_objects.decode_object(exchange.request, field))
+    except returned_objects.PatchError as error:
         yield f"verdict.json_patch cannot be applied: {error}"
         return
 
-    for difference in object_differences(decode_object(verdict, field), patched):
+    for difference in returned_objects.object_differences(returned_objects.decode_object(verdict, field), patched):
         yield (
             f"verdict.json_patch leads to {difference.answered} at {difference.place}, "
             f"but verdict.{field} has {difference.recorded}"

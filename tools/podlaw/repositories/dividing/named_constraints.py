@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 from pathlib import Path
 
-from podlaw.manifests.documents import KUSTOMIZATIONS
+from podlaw.manifests.files.file_decoder import KUSTOMIZATIONS
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import NAMESPACE, SURROUNDINGS

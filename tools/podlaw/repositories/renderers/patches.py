@@ -4,7 +4,7 @@ import os
 from collections.abc import Sequence
 from pathlib import Path
 
-from podlaw.manifests.documents import KUSTOMIZATIONS
+from podlaw.manifests.files.file_decoder import KUSTOMIZATIONS
 from podlaw.manifests.json_path import items_at, text_at
 from podlaw.manifests.units.subjects import Source
 from podlaw.repositories.inputs.files import Files
