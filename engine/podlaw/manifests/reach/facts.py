@@ -9,7 +9,8 @@ replacement    the user has passed another constraint of the same kind and name,
 clusters       they go to Flux clusters that each have a bootstrap Kustomization, or to different destinations
 
 A *unit* is a chart, an overlay or a set of plain files. A ``Position`` says where an object of a unit is deployed, and
-a ``Group`` holds the workloads at one position.
+a ``Group`` holds the workloads at one position. A constraint is *applied* if podlaw evaluates them with it. With
+``-f``, the user can name *common* files for all units, or *pick* files for all units and all environments.
 """
 
 from collections import defaultdict
@@ -24,7 +25,6 @@ from podlaw.manifests.reach.groups import Group
 from podlaw.manifests.reach.layout import Layout
 from podlaw.manifests.reach.positions import Constraint, Position, are_disjoint
 from podlaw.manifests.reach.unit_variants import UnitVariants
-from podlaw.manifests.units.subjects import Subject
 
 
 class Reach:
@@ -50,7 +50,7 @@ class Reach:
         namespaces = position.namespace, other.namespace
         if EVERYWHERE not in namespaces and not may_be_same(*namespaces):
             return False
-        if file in self.layout.picked_files:  # the user has named it for all units and environments
+        if file in self.layout.picked_files:
             return True
         if are_disjoint(position.environments, other.environments):
             return False
@@ -61,14 +61,15 @@ class Reach:
         """Whether no fact keeps some objects without Pods, such as autoscalers, from some workloads."""
         unit = podless.position.unit
         path = podless.subjects[0].file if unit.name in self.layout.plain_file_units else unit.name
-        could_reach = self.could_reach(podless.position, None, workloads)
-        return could_reach and not self._variants.list_named_like(path, workloads)
+        if not self.could_reach(podless.position, None, workloads):
+            return False
+        return not self._variants.list_named_like(path, workloads)  # `hpa/prd.yaml` is not meant for `web/test`
 
     def comes_with(self, constraint: Constraint, position: Position) -> bool:
         """Whether a constraint is certainly deployed wherever the object at a position is."""
         file = constraint.subject.file
         is_for_all = file in self.layout.picked_files or file in self.layout.common_files
-        if is_for_all or constraint.position.applied_with == position.applied_with:  # as in one chart
+        if is_for_all or constraint.position.applied_with == position.applied_with:  # same chart, overlay or file
             return True
         clusters = self._certain_clusters[constraint.position.namespace, constraint.content]
         return bool(position.clusters) and position.clusters <= clusters
@@ -83,7 +84,7 @@ class Reach:
         return in_other_clusters or self._variants.collide(first, second)
 
     def _find_candidates(self, workloads: Group) -> list[Constraint]:
-        """Return the constraints that some workloads could get, including those that they have got."""
+        """Return the constraints that could reach some workloads, including the applied ones."""
         namespace = workloads.position.namespace
         is_known = namespace != EVERYWHERE and not VARIABLE.search(namespace)
         namespaces = [namespace, EVERYWHERE, *self._variable_namespaces] if is_known else self.constraints
@@ -93,30 +94,30 @@ class Reach:
     def _is_candidate(self, constraint: Constraint, workloads: Group) -> bool:
         if not self.could_reach(constraint.position, constraint.subject.file, workloads):
             return False
-        if workloads.has_got(constraint):
+        if workloads.has_got(constraint):  # it is applied, so it is neither replaced nor meant for another variant
             return True
         if self._is_replaced(constraint, workloads):
             return False
-        paired = self._variants.list_named_like(constraint.path, workloads)
-        return not any(variant.has_got(constraint) for variant in paired)
+        variants = self._variants.list_named_like(constraint.path, workloads)
+        is_paired_with_variant = any(variant.has_got(constraint) for variant in variants)
+        return not is_paired_with_variant
 
     def _is_replaced(self, constraint: Constraint, workloads: Group) -> bool:
-        """Whether the user has chosen another constraint of the same kind and name for some workloads."""
-        loser = constraint.subject
+        """Whether the user wants an applied constraint instead of this one, which has the same kind and name.
+
+        That is so if the user has picked either file. It is also so if the user has put both into one unit in a chosen
+        order, in one file or as in ``-f old.yaml new.yaml``. The order of the files in a folder says nothing.
+        """
+        unapplied = constraint.subject
         if constraint.position.namespace not in (workloads.namespace, EVERYWHERE):
-            return False  # it is not in the namespace in which podlaw has applied the others
-        for winner in workloads.applied:
-            if (winner.kind, winner.name) != (loser.kind, loser.name):
+            return False
+        for applied in workloads.applied:
+            if (applied.kind, applied.name) != (unapplied.kind, unapplied.name):
                 continue
-            if loser.file in self.layout.picked_files or winner.file in self.layout.picked_files:
-                return True  # the user has passed one of them on purpose, and reading has decided between them
-            if winner.namespace == loser.namespace and _is_order_chosen(winner, loser):
-                # Reading has kept the later of the two, but their order counts only if they are in one unit.
-                return any(subject.place == winner.place for subject in constraint.position.unit.subjects)
+            if unapplied.file in self.layout.picked_files or applied.file in self.layout.picked_files:
+                return True
+            is_from_folder = applied.source is not None and applied.source.is_discovered
+            has_chosen_order = applied.file == unapplied.file or not is_from_folder
+            if has_chosen_order and applied.namespace == unapplied.namespace:
+                return applied.place in {subject.place for subject in constraint.position.unit.subjects}
         return False
-
-
-def _is_order_chosen(first: Subject, second: Subject) -> bool:
-    """Whether the user has put two objects in order, in one file or with ``-f``. The order in a folder says nothing."""
-    is_found_in_folder = first.source is not None and first.source.is_discovered
-    return first.file == second.file or not is_found_in_folder
