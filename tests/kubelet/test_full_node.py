@@ -144,7 +144,9 @@ class TestReplicas:
 class TestLeak:
     def test_the_cap_stops_the_leaking_pod_alone(self, guest):
         important = deployment(pod("api", program(requests="mem=16Mi", run=hold(150)), priorityClassName="high"))
-        leak = deployment(pod("leak", program(requests="cpu=150m mem=64Mi", run=growing(960, 40))))
+        leaking = pod("leak", program(requests="cpu=150m mem=64Mi", run=growing(960, 40)))
+        # With a surge, the uncapped replacement of the evicted Pod would go on leaking until the capped one is ready.
+        leak = workload("Deployment", leaking, strategy={"rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}})
         neighbours = start(guest, NEIGHBOUR, important)
         guest.cluster.apply(leak)
         advice = follow(guest, leak, "memory-pressure")
