@@ -63,6 +63,7 @@ def test_a_policy_version_needs_a_server(podlaw, log):
 def test_a_replay_against_a_server_chooses_the_version(podlaw, policy, log, tmp_path):
     web, api = read_cases(log)
     with started("--also-rules", house(tmp_path / "my-rules", NO_WEB)) as server:
+        server.wait_for("serving")
         new = Server(server.address, policy="1.0.0")
         assert 'outcome: recorded "admitted", answered "rejected"' in replay(web, new)
         assert replay(api, new) == []
