@@ -306,10 +306,8 @@ def _pod_to_replace(death: Symptom, pods: Sequence[Any]) -> Any:
     """Return the Pod that makes room for the patched one. A DaemonSet may have put another on the node already."""
     if not is_of_daemon_set(death.value):
         return death.value
-    for pod in pods:
-        if is_active(pod) and text_at(pod, "spec", "nodeName") == death.node:
-            return pod
-    return changed(death.value, ("spec", "nodeName"), death.node)
+    on_node = (pod for pod in pods if is_active(pod) and text_at(pod, "spec", "nodeName") == death.node)
+    return next(on_node, None) or changed(death.value, ("spec", "nodeName"), death.node)
 
 
 def _causes_of(case: _Investigation) -> tuple[str, ...]:

@@ -40,12 +40,7 @@ def _led_to(eviction: Symptom, rejection: Symptom) -> bool:
 def _drop_settled(symptoms: Sequence[Symptom]) -> list[Symptom]:
     """Leave out a death that needs no action if another one with the same topic does."""
     open_topics = {symptom.topic for symptom in symptoms if symptom.advice and symptom.advice.steps}
-    kept = []
-    for symptom in symptoms:
-        is_settled = symptom.advice is not None and not symptom.advice.steps
-        if not is_settled or symptom.topic not in open_topics:
-            kept.append(symptom)
-    return kept
+    return [one for one in symptoms if one.topic not in open_topics or one.advice is None or one.advice.steps]
 
 
 def _merge_kills(symptoms: Sequence[Symptom]) -> list[Symptom]:

@@ -134,8 +134,7 @@ def _describe_detail(label: Label, change: Change) -> FindingRow | None:
     lost = sorted((item.old.rule_name, f"no longer {item.old.summary}") for item in details if item.old)
     rows = [label.row(RowKind.CHANGED, rule, text) for rule, text in added + lost]
     own = [row for row in rows if is_per_replica(row.rule, change.old) and is_per_replica(row.rule, change.new)]
-    with_rule = [row for row in own if row.rule]
-    return next(iter(with_rule or own), None)
+    return max(own, key=lambda row: bool(row.rule), default=None)
 
 
 def _find_cause(change: Change, detail: FindingRow, question: Question) -> str:

@@ -210,9 +210,8 @@ def _answer_lines(change: RuleChange, result: Difference, style: Style) -> Itera
     for label, version in (("old", result.old), ("new", result.new)):
         yield f"    {label}: {version.outcome}"
         relevant = [(rule, text) for rule, text in version.texts if rule or not has_texts_of_rules]
-        of_change = [text for rule, text in relevant if rule in change.rules]
-        others = [text for rule, text in relevant if rule not in change.rules]
-        for text in (of_change + others)[:_MAX_TEXTS]:
+        changed_first = sorted(relevant, key=lambda pair: pair[0] not in change.rules)
+        for _, text in changed_first[:_MAX_TEXTS]:
             yield from style.paragraph(text, 9, 2)
 
 

@@ -61,10 +61,8 @@ class Homes:
 
     def _home_for_fetched(self, edited: Sequence[Path]) -> str:
         """Advise the values of the parent chart or kustomization that has fetched a chart."""
-        for file in edited:
-            if copy := copy_around(file, self._files):
-                return copy.home
-        return ""
+        copies = (copy_around(file, self._files) for file in edited)
+        return next((copy.home for copy in copies if copy), "")
 
     def _home_for_shared(self, unit: str, edited: Sequence[Path], objection: Objection) -> str:
         """Advise a place where the change spares the other users of a file."""

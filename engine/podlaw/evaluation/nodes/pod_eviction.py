@@ -61,9 +61,8 @@ class PodForecast:
     @property
     def is_evicted(self) -> bool | None:
         """Whether the rules find a cycle that is certain to evict the Pod; None if they cannot say."""
-        for cycle in self.later_cycles:
-            if cycle.is_certain:
-                return True
+        if any(cycle.is_certain for cycle in self.later_cycles):
+            return True
         return None if self.first_cycle is None else self.first_cycle.eviction.evicted
 
 

@@ -148,7 +148,4 @@ def _have_moved_apart(comparison: Comparison, old: Operands, new: Operands) -> b
 def _choose_cause(changes: Sequence[Change], violation: Violation) -> Change | None:
     """Return a change, if possible one of the resource that a violation is about."""
     resources = {violation.finding.explanation.resource, *violation.bindings.values()}
-    for change in changes:
-        if change.amount.resource in resources:
-            return change
-    return changes[0] if changes else None
+    return max(changes, key=lambda change: change.amount.resource in resources, default=None)

@@ -64,10 +64,8 @@ class PodGroup(Record, frozen=True):
 
     def number(self, key: str) -> int | None:
         """Return the count that a key such as ``replicas`` points to; of several, the first that is a whole number."""
-        for text in self._read_counts(key):
-            if match := _WHOLE_NUMBER.fullmatch(text):
-                return int(match[1])
-        return None
+        matches = map(_WHOLE_NUMBER.fullmatch, self._read_counts(key))
+        return next((int(match[1]) for match in matches if match), None)
 
     def _read_counts(self, *keys: str) -> list[str]:
         """Return the values that some keys point to. They come as text, because a count can be in an annotation."""

@@ -97,11 +97,8 @@ def storage_class_of(claim: Any) -> str:
 
 def depends_on(quota: Any, kind: str) -> bool:
     """Whether what a ResourceQuota counts can depend on the class of an object."""
-    for path, words in _table_entry(kind).get("quotaWords", {}).items():
-        text = str(at(quota, steps_of(path)))
-        if any(word in text for word in words):
-            return True
-    return False
+    words_by_path = _table_entry(kind).get("quotaWords", {})
+    return any(word in str(at(quota, steps_of(path))) for path, words in words_by_path.items() for word in words)
 
 
 def limited_storage_classes(quota: Any) -> set[str]:

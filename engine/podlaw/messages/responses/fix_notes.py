@@ -95,10 +95,8 @@ def set_alternative(finding: pb.Finding, texts: Iterable[str]) -> None:
 
 def alternative_of(findings: Iterable[pb.Finding]) -> str:
     """Return what to do instead of risky changes; "" if nothing helps."""
-    for finding in findings:
-        if alternative := finding.explanation.more.get(_ALTERNATIVE):
-            return alternative
-    return ""
+    alternatives = (finding.explanation.more.get(_ALTERNATIVE) for finding in findings)
+    return next(filter(None, alternatives), "")
 
 
 def request_changes_of(findings: Iterable[pb.Finding]) -> str:

@@ -135,10 +135,8 @@ def unknown_to_report(pod: pb.PodOnNode, *, has_assumed_usage: bool) -> pb.Unkno
 
 def _first_unknown(pod: pb.PodOnNode, parts: tuple[str, ...]) -> pb.Unknown:
     """Return why one of these parts is unknown, or a general reason if the rules give none."""
-    for unknown in pod.unknown:
-        if unknown.part in parts:
-            return unknown
-    return pb.Unknown(part=parts[0], input="node", reason="does not decide it")
+    general = pb.Unknown(part=parts[0], input="node", reason="does not decide it")
+    return next((unknown for unknown in pod.unknown if unknown.part in parts), general)
 
 
 def cause_of(unknown: pb.Unknown) -> str:

@@ -47,10 +47,9 @@ class FullNodes:
 
     def is_full(self, node: Node, requests: Mapping[str, Fraction], room: SharedRoom) -> bool:
         """Whether a node is known to have no room for a Pod beside the new Pods in ``room``."""
-        for resource, free in self._free[node.name].items():
-            if resource in requests and requests[resource] + room.taken(node.name, resource) > free:
-                return True
-        return False
+        free = self._free[node.name]
+        requested = (resource for resource in free if resource in requests)
+        return any(requests[resource] + room.taken(node.name, resource) > free[resource] for resource in requested)
 
 
 class NodeSearch:

@@ -35,10 +35,8 @@ class EditorCursor(Record, frozen=True):
 
 def word_span(line: str, column: int, pattern: str = "[A-Za-z0-9]+") -> tuple[int, int]:
     """Return where the word at a column begins and ends; without one, the column twice."""
-    for word in re.finditer(pattern, line):
-        if word.start() <= column <= word.end():
-            return word.span()
-    return column, column
+    spans = (word.span() for word in re.finditer(pattern, line) if word.start() <= column <= word.end())
+    return next(spans, (column, column))
 
 
 def cursor_at(lines: list[str], line: int, column: int) -> EditorCursor | None:
@@ -104,10 +102,8 @@ def _find_mark(node: Node, steps: tuple[str | None, ...], mappings: tuple[Mappin
         return EditorCursor(steps, mappings, node.value) if MARK in node.value else None
 
     if isinstance(node, Sequence):
-        for item in node.items:
-            if cursor := _find_mark(item, (*steps, None), mappings):
-                return cursor
-        return None
+        cursors = (_find_mark(item, (*steps, None), mappings) for item in node.items)
+        return next(filter(None, cursors), None)
 
     for key, value in node.entries:
         if MARK in key.value:

@@ -136,10 +136,8 @@ class _Completer:
                 yield Word(key, Role.KEY, about=self._find_description(child))
 
     def _find_description(self, schema: _Schema) -> str:
-        for candidate in (schema, *self._list_alternatives(schema)):
-            if "description" in candidate:
-                return str(candidate["description"])
-        return ""
+        candidates = (schema, *self._list_alternatives(schema))
+        return next((str(candidate["description"]) for candidate in candidates if "description" in candidate), "")
 
     def _suggest_fact_keys(self) -> Iterator[Word]:
         """Yield the keys that ``facts.yaml`` declares."""
@@ -263,10 +261,8 @@ def _classify_file(tree: PolicyTree, file: str, cursor: EditorCursor) -> str:
         return kind
 
     top_keys = cursor.mappings[0].keys() if cursor.mappings else ()
-    for key in ("ruleset", "tests", "kinds"):
-        if key in top_keys:
-            return key
-    return "examples" if rule_file_of(file) else "ruleset"
+    by_keys = (key for key in ("ruleset", "tests", "kinds") if key in top_keys)
+    return next(by_keys, "examples" if rule_file_of(file) else "ruleset")
 
 
 def _get_child_schema(schema: _Schema, step: str | None) -> object:

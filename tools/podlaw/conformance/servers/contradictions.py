@@ -49,10 +49,8 @@ def find_contradictions(
 def _check_decision(exchange: Exchange) -> Iterator[str]:
     """Compare ``outcome`` and ``allowed`` with the findings."""
     request, response = exchange.request, exchange.response
-    if not (
-        returned_objects.object_field(request) or request.limit_ranges or request.resource_quotas
-    ):  # there is nothing to admit
-        return
+    if not (returned_objects.object_field(request) or request.limit_ranges or request.resource_quotas):
+        return  # there is nothing to admit
     decision = ADMISSIONS[outcome_of(response.verdict)]
     # Another implementation may explain its doubt in `reason` alone. That contradicts only a recorded outcome.
     has_explained_doubt = response.outcome == pb.ADMISSION_NOT_CHECKED and response.reason

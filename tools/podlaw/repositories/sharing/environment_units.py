@@ -203,12 +203,7 @@ def _find_other_choices(index: NamespacePaths, unit_words: set[str], choices: fr
     chosen = unit_words & choices
     if not chosen:
         return set()
-    paths = set()
-    for path, words in index.words_by_constraint_path.items():
-        meant_for = words & choices
-        if meant_for and meant_for.isdisjoint(chosen):
-            paths.add(path)
-    return paths
+    return {path for path, words in index.words_by_constraint_path.items() if words & choices and not words & chosen}
 
 
 def _group_variants(workloads: Iterable[Workload]) -> defaultdict[str, list[_Variants]]:
