@@ -1,5 +1,6 @@
 """Nodes, autoscalers and Services count for a quota, even if they are in another unit than the workload."""
 
+import json
 import re
 
 import pytest
@@ -168,3 +169,140 @@ def test_the_advice_is_about_the_objects_that_exceed_the_quota(repository):
     report = words(repository(files | overlay("extra", within("", service("a")))))
     assert "nodes/all.yaml" in report
     assert "-n shop" not in report
+
+
+def services(folder, names, where="shop"):
+    return overlay(folder, *(within(where, service(name)) for name in names))
+
+
+def quota_file(hard, where="shop", path="quota.yaml"):
+    return {path: yaml.safe_dump(within(where, budget({"services": hard})))}
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        services("mail", "abc"),
+        services("mail", "ab") | services("dns", "c"),
+        services("mail", "ab") | {"dns.yaml": yaml.safe_dump(service("c"))},
+        services("mail", "ab") | services("dns", "c", where=""),
+        charts(*map(service, "abc")),
+        {"all.yaml": yaml.safe_dump_all(within("", service(name)) for name in "abc")},
+        services("mail", "abc") | overlay("blog", within("blog", deployment())),
+        services("mail/prod", "abc") | overlay("web/dev", deployment()),
+        overlay("mail", *map(service, "abc"), within("blog", deployment())),
+        services("mail", "abc") | charts(within("", deployment())),
+        services("mail/eu", "a") | services("mail/us", "abc"),
+    ],
+    ids=[
+        "one overlay",
+        "two overlays",
+        "an overlay and a file",
+        "one without a namespace",
+        "charts",
+        "a file without a namespace",
+        "a workload in another namespace",
+        "a workload in another environment",
+        "a workload in the same unit",
+        "a workload without a namespace",
+        "the larger variant",
+    ],
+)
+@pytest.mark.parametrize("where", ["shop", ""], ids=["its namespace", "no namespace"])
+@pytest.mark.parametrize(("hard", "status"), [("2", 1), ("3", 0)])
+def test_services_count_where_no_workload_runs(repository, files, where, hard, status):
+    assert repository(files | quota_file(hard, where)).status == status
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        services("mail", "abc", where="blog") | quota_file("2"),
+        services("mail/dev", "abc") | quota_file("2", path="limits/prod/quota.yaml"),
+        services("mail/dev", "ab") | services("mail/prod", "cd") | quota_file("2"),
+        services("mail/eu", "ab") | services("mail/us", "ac") | quota_file("2"),
+        services("mail/eu", "a")
+        | services("mail/us", "abc")
+        | overlay("limits/eu", budget({"services": "1"}))
+        | overlay("limits/us", budget({"services": "3"})),
+        services("mail", "ab") | services("dns", "cd", where="blog") | quota_file("2", where=""),
+        services("mail", "abc") | {"quota.yaml": yaml.safe_dump(budget({"pods": "2"}))},
+        services("mail", "abc")
+        | overlay("limits", budget({"services": "2"}))
+        | {"podlaw.yaml": "units: [{paths: [mail]}, {paths: [limits]}]"},
+        services("mail/prd", "abc")
+        | overlay("web/test", deployment(), budget({"services": "2"}))
+        | overlay("web/prd", deployment()),
+    ],
+    ids=[
+        "another namespace",
+        "another environment",
+        "two environments",
+        "variants",
+        "variants with a quota each",
+        "two namespaces",
+        "another resource",
+        "listed apart",
+        "named like another overlay",
+    ],
+)
+def test_services_that_do_not_meet_under_a_quota_pass(repository, files):
+    assert repository(files).status == 0
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+def test_the_advice_about_a_quota_without_workloads_works(repository, command):
+    elsewhere = overlay("blog", within("blog", deployment()))  # an audit needs some Pod
+    ran = repository(services("mail", "ab") | services("dns", "c") | quota_file("2") | elsewhere, command=command)
+    assert ran.status == 1
+    assert "too small if it is deployed with dns/all.yaml, mail/all.yaml" in words(ran)
+    assert repository({}, "-f", "blog", "mail", "quota.yaml", command=command).status == 0
+
+    needed = re.search(r"Raise services of quota budget to (\d+)", words(ran))[1]
+    assert repository(quota_file(needed), command=command).status == 0
+
+
+@pytest.mark.parametrize(("paths", "status"), [("b.yaml a.yaml s.yaml", 1), ("a.yaml b.yaml s.yaml", 0), (".", 1)])
+def test_a_quota_without_workloads_is_replaced_only_in_a_chosen_order(repository, paths, status):
+    files = quota_file("2", path="a.yaml") | quota_file("3", path="b.yaml")
+    files["s.yaml"] = yaml.safe_dump_all(within("", service(name)) for name in "abc")
+    files["blog.yaml"] = yaml.safe_dump(within("blog", deployment()))
+    assert repository(files, "-f", *paths.split()).status == status
+
+
+@pytest.mark.parametrize(("hard", "status"), [("2", 1), ("3", 0)])
+def test_ignoring_a_workload_without_a_namespace_hides_no_shortage_of_services(repository, hard, status):
+    files = services("mail", "abc") | charts(within("", deployment())) | quota_file(hard)
+    settings = "ignore: [{finding: unit/unknown-namespace, reason: The chart goes to blog.}]"
+    assert repository(files | {"podlaw.yaml": settings}).status == status
+
+
+def test_a_quota_is_not_questioned_beside_the_workload_that_shows_its_shortage(repository):
+    ran = repository(services("mail", "abc") | overlay("web", deployment()) | quota_file("2"), "-o", "json")
+    assert len(json.loads(ran.out)["failures"]) == 1
+
+
+def generated_quota(ran):
+    (generated,) = (item for item in yaml.safe_load_all(ran.out) if item["metadata"]["name"] == "budget")
+    return generated
+
+
+@pytest.mark.parametrize(
+    ("files", "resource", "needed"),
+    [
+        (services("mail", "ab") | services("dns", "c"), "services", 3),
+        (services("mail", "ab") | overlay("web", deployment(), service("c")), "services", 3),
+        (services("mail/dev", "ab") | services("mail/prod", "cde"), "services", 3),
+        (services("mail", "ab") | services("dns", "cd", where="blog"), "services", 2),
+        (services("mail", "ab") | charts(deployment(), deployment(name="api")), "services", 2),
+        # At 9 replicas, a rolling update adds 25%, rounded up.
+        (overlay("web", deployment()) | overlay("scale", autoscaler("scaler", 3)), "pods", 12),
+        (overlay("agent", daemon_set()) | overlay("nodes", *NODES), "pods", 3),
+    ],
+    ids=["no workload", "a workload", "environments", "namespaces", "a shared namespace", "an autoscaler", "Nodes"],
+)
+def test_the_generated_quota_has_room_for_the_objects_of_other_units(repository, files, resource, needed):
+    ran = repository(files | {"quota.yaml": yaml.safe_dump(budget({resource: "1"}))}, "-o", "yaml", command="quota")
+    generated = generated_quota(ran)
+    assert int(generated["spec"]["hard"][resource]) == needed
+    assert repository({"quota.yaml": yaml.safe_dump(generated)}).status == 0

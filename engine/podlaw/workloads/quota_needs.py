@@ -77,7 +77,8 @@ def quota_needs(
     results = []
     raised_quotas = dict(unit.state.quotas)
     for namespace in as_written.names:
-        if needs := _select_largest(need for order in orders for need in order.check(namespace)):
+        cases = orders + [case for order in orders for case in _add_strays(order, namespace, nodes)]
+        if needs := _select_largest(need for case in cases for need in case.check(namespace)):
             existing = {quota.name: quota for quota in unit.state.constraints_in(namespace, QUOTA)}
             raised = _provide_quotas(existing, namespace, needs)
             places = {name: quota.place for name, quota in existing.items()}
@@ -87,6 +88,18 @@ def quota_needs(
     # Evaluate everything again, to show what more quota does not solve.
     tools = ToolComparison(replace(unit, state=replace(unit.state, quotas=raised_quotas)))
     return results, list(map(require_decided, tools.compare(evaluate(tools.applied), evaluate)))
+
+
+def _add_strays(namespaces: Namespaces, name: str, nodes: int) -> Iterator[Namespaces]:
+    """Yield a namespace with each set of autoscalers, Services and Nodes from elsewhere that may use its quotas."""
+    unit = namespaces.unit
+    doubts = (one for one in unit.doubtful_constraints if one.namespace == name and one.name not in unit.ignored)
+    stray_sets = dict.fromkeys(tuple(user for user in one.quota_users if user in one.strays) for one in doubts)
+    for strays in filter(None, stray_sets):
+        with_strays = select_namespaces(unit, {name})
+        with_strays.state.objects += (replace(stray, namespace=name) for stray in strays)
+        answers = (answer for answer in namespaces.answers if answer.subject.namespace == name)
+        yield Namespaces(answers, with_strays, namespaces.ask, nodes)
 
 
 def _select_largest(needs: Iterable[QuotaNeed]) -> list[QuotaNeed]:

@@ -28,11 +28,8 @@ class Scope(NamedTuple):
 
     def unit_of(self, subject: Subject) -> Documents:
         """Return the unit that has an object; the first one for a quota that applies to all."""
-        if len(self.units) > 1:
-            for unit in self.units:
-                if subject in unit.state.objects:
-                    return unit
-        return self.units[0]
+        holders = (unit for unit in self.units if len(self.units) == 1 or subject in unit.state.objects)
+        return next(holders, self.units[0])
 
 
 def scopes(documents: Documents) -> Iterator[Scope]:
@@ -81,6 +78,7 @@ def _join_units(namespace: SharedNamespace) -> Documents:
     state = joined.state
     for unit in units:
         joined.subjects += (subject for subject in unit.subjects if subject.namespace == name)
+        joined.doubtful_constraints += unit.doubtful_constraints
         state.objects += (item for item in unit.state.objects if item.namespace == name or item.kind == "Node")
         state.unknown_users[name] += unit.state.unknown_users.get(name, ())
         state.used_by_replacements.setdefault(name, {}).update(unit.state.used_by_replacements.get(name, {}))

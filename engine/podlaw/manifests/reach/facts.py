@@ -89,9 +89,10 @@ class Reach:
         is_known = namespace != EVERYWHERE and not VARIABLE.search(namespace)
         namespaces = [namespace, EVERYWHERE, *self._variable_namespaces] if is_known else self.constraints
         nearby = (constraint for name in namespaces for constraint in self.constraints.get(name, ()))
-        return [constraint for constraint in nearby if self._is_candidate(constraint, workloads)]
+        return [constraint for constraint in nearby if self.is_candidate(constraint, workloads)]
 
-    def _is_candidate(self, constraint: Constraint, workloads: Group) -> bool:
+    def is_candidate(self, constraint: Constraint, workloads: Group) -> bool:
+        """Whether no fact rules out a constraint for some workloads."""
         if not self.could_reach(constraint.position, constraint.subject.file, workloads):
             return False
         if workloads.has_got(constraint):  # it is applied, so it is neither replaced nor meant for another variant

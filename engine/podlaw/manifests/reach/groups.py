@@ -33,6 +33,8 @@ class Group(Record, frozen=True, eq=False):
     """The ``file:line`` of each workload, including those whose variables keep them from being evaluated."""
     podless: Mapping[Subject, Position] = {}
     """For workloads: the podless objects of their unit and namespace."""
+    is_quota: bool = False
+    """Whether it has no objects, and a quota takes the place of the workloads."""
 
     @property
     def is_of_nodes(self) -> bool:

@@ -39,7 +39,8 @@ class QuotaUsers:
         podless = dict.fromkeys(group for quota in quotas for group in self.list_podless(workloads, quota))
         if not podless:
             return
-        neighbors = self.list_certain_neighbors(workloads, quotas[0])  # all of them were applied in one namespace
+        # All the quotas were applied in one namespace, so any of them gives the same neighbors.
+        neighbors = [] if workloads.is_quota else self.list_certain_neighbors(workloads, quotas[0])
         strays = _select_strays(podless, workloads, neighbors)
         counted = [group for group in podless if group not in strays]
 
@@ -49,6 +50,20 @@ class QuotaUsers:
             yield Strays(placed, counted + placed, neighbors)
         if unplaced:  # they may need room on top of the placed ones
             yield Strays(unplaced, counted + placed + unplaced, neighbors)
+
+    def list_lone_quotas(self, quota: Constraint) -> Iterator[Group]:
+        """Yield a group for a quota in each namespace where it has a stray that no workload counts."""
+        subject, named = quota.subject, quota.position.namespace
+        as_read = quota.position.unit.state.constraints_in(subject.namespace, QUOTA)
+        if not self._reach.is_candidate(quota, Group(quota.position, subject.namespace, as_read)):
+            return  # the user has replaced it
+        for namespace in list(self._podless_by_namespace) if named == EVERYWHERE else [named]:
+            position = quota.position._replace(namespace=namespace)
+            lone = Group(position, subject.namespace, [subject], places={subject.place}, is_quota=True)
+            strays = _select_strays(self.list_podless(lone, quota), lone, neighbors=[])
+            workloads = self.list_possible_neighbors(lone, quota) if strays else []
+            if not all(any(self._is_beside(stray, group) for group in workloads) for stray in strays):
+                yield lone
 
     def list_podless(self, workloads: Group, constraint: Constraint) -> list[Group]:
         """Return the podless objects that could be deployed with some workloads, and could get a constraint."""
@@ -78,6 +93,11 @@ class QuotaUsers:
         users = [one for one in in_namespace if _is_certain_user(one, workloads, constraint) or could_get_it(one)]
         users += filter(could_get_it, without_namespace)
         return [group for group in users if self._may_run_together(group, workloads)]
+
+    def _is_beside(self, podless: Group, workloads: Group) -> bool:
+        """Whether both may meet. Workloads without a namespace may go elsewhere than objects that name one."""
+        may_part = workloads.position.namespace == EVERYWHERE and not podless.is_unplaced
+        return not may_part and self._reach.could_reach(podless.position, None, workloads)
 
     def _may_run_together(self, first: Group, second: Group) -> bool:
         in_other_environments = are_disjoint(first.position.environments, second.position.environments)

@@ -63,15 +63,16 @@ def _have_matching_names(first: Group, second: Group) -> bool:
     return has_same_end or bool(first.position.environments & second.position.environments)
 
 
-def _join_in_order_of_priority(groups: Iterable[Group]) -> Combination:
+def _join_in_order_of_priority(groups: Sequence[Group]) -> Combination:
     """Return the first object of each kind and name."""
     objects: list[Subject] = []
     taken_names: set[tuple[str, str]] = set()
     taken_charts: set[Path] = set()
     for group in dict.fromkeys(groups):
         charts = group.position.unit.charts
-        if charts & taken_charts and taken_names.intersection(map(_kind_and_name, group.subjects)):
-            continue  # it is the same release with other values, so even its further objects do not count
+        may_be_variant = charts & taken_charts or groups[0].is_quota  # a lone quota has no workloads to tell by
+        if may_be_variant and taken_names.intersection(map(_kind_and_name, group.subjects)):
+            continue  # such as the same release with other values: even its further objects do not count
         for items in (group.subjects, group.list_podless()):
             new = [item for item in items if _kind_and_name(item) not in taken_names]
             objects += new

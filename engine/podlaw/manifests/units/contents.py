@@ -61,6 +61,8 @@ class DoubtfulConstraints(Record, frozen=True, eq=False):
     """The objects that would share an added quota. If they do not all fit, no workload counts as admitted."""
     strays: Collection[Subject] = ()
     """Those of them that the doubt is about. A shortage that remains without them has another cause."""
+    is_about_quota: bool = False
+    """Whether ``places`` has a quota instead of workloads, because no workload meets the strays."""
 
 
 @dataclass(kw_only=True, eq=False)
