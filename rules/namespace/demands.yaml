@@ -117,6 +117,17 @@ rules:
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 3, duringUpdates: 3, atFullScale: 3, peak: 3, raiseTo: 3}
+  - about: a hook that names no wave runs together with those of wave 0
+    given:
+      object: {kind: Job, metadata: {name: a, annotations: {argocd.argoproj.io/hook: PreSync}}}
+      template: {copies: 2}
+      second:
+        kind: Job
+        metadata: {name: b, annotations: {argocd.argoproj.io/hook: PreSync, argocd.argoproj.io/sync-wave: "0"}}
+        templates: [{copies: 3, quotaUsage: {q/cpu: 1}}]
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 5, duringUpdates: 5, atFullScale: 5, peak: 5, raiseTo: 5}
   - about: the later of two objects with one name counts
     given: {template: {copies: 9}, second: {kind: Deployment, metadata: {name: web}, templates: [{copies: 4, quotaUsage: {q/cpu: 1}}]}}
     concludes:

@@ -33,6 +33,12 @@ examples of:
     - >-
       the namespace needs 2 count/pods, but ResourceQuota q allows 1. The count includes 1 finished Pod, which you can delete. If that is
       not enough, raise count/pods of quota q to 2
+  - about: a limit with a fraction of a byte is not rounded
+    given:
+      hard: {memory: 1.1Gi}
+      object: {kind: Job}
+      template: {quotaUsage: {q/memory: 2Gi}, rejection: quota-limits/exceeded}
+    warns: ["the namespace needs 2Gi memory, but ResourceQuota q allows 1181116006400m. Raise memory of quota q to 2Gi"]
   - about: none has finished
     given:
       hard: {count/pods: 1}

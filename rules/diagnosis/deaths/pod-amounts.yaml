@@ -73,6 +73,18 @@ rules:
          new: 1280Mi}
       - {purpose: need, holder: the Pod, field: requests.memory, at: 'template.spec.resources.requests[memory]', old: 768Mi,
          current: 768Mi, new: 1280Mi}
+  - about: only its request is too low
+    given:
+      death: {reason: OOMKilled, container: app}
+      resources: {requests: {memory: 512Mi}, limits: {memory: 512Mi}}
+      spec: {resources: {requests: {memory: 512Mi}, limits: {memory: 2Gi}}}
+      template: {resources: {requests: {memory: 512Mi}, limits: {memory: 2Gi}}}
+    concludes:
+      allProposals:
+      - {purpose: trial, holder: container app, field: limits.memory, at: '', old: 512Mi, new: 1Gi}
+      - {purpose: trial, holder: container app, field: requests.memory, at: '', old: 512Mi, new: 1Gi}
+      - {purpose: need, holder: the Pod, field: requests.memory, at: 'template.spec.resources.requests[memory]', old: 512Mi,
+         current: 512Mi, new: 1Gi}
   - about: the Pod has just enough
     given:
       death: {reason: OOMKilled, container: app}

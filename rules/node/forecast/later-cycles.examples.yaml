@@ -9,6 +9,25 @@ examples of:
       first: {}
       statistics: {process_stats: {process_count: 9}}
     silent: true
+  - about: at its limit, the Pod is within its request, and a neighbour of lower priority goes first
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "2"}}
+      measured: {memory: {availableBytes: 7, workingSetBytes: 30}}
+      nodePods:
+      - {metadata: {name: a, uid: a}, spec: {containers: [{name: app, resources: {requests: {memory: 40}}}]}}
+      - metadata: {name: new}
+        podlaw: {presence: new}
+        spec: {priority: 1, containers: [{name: app, resources: {requests: {memory: 6}, limits: {memory: 6}}}]}
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 30}}]
+      assumedUsage: {memory: "9"}
+    concludes:
+      laterCycles:
+      - index: 0
+        isCertain: false
+        signal: memory.available
+        message: "the kubelet may evict the Pod before the pressure on memory.available ends: it depends on what is freed first"
 
   neighbour that may go while the Pod grows:
   - about: the Pod crosses the threshold at 5, and ties with its neighbour
