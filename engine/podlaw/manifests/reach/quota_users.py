@@ -57,7 +57,8 @@ class QuotaUsers:
         as_read = quota.position.unit.state.constraints_in(subject.namespace, QUOTA)
         if not self._reach.is_candidate(quota, Group(quota.position, subject.namespace, as_read)):
             return  # the user has replaced it
-        for namespace in list(self._podless_by_namespace) if named == EVERYWHERE else [named]:
+        possible_namespaces = list(self._podless_by_namespace) if named == EVERYWHERE else [named]
+        for namespace in possible_namespaces:
             position = quota.position._replace(namespace=namespace)
             lone = Group(position, subject.namespace, [subject], places={subject.place}, is_quota=True)
             strays = _select_strays(self.list_podless(lone, quota), lone, neighbors=[])
@@ -95,9 +96,9 @@ class QuotaUsers:
         return [group for group in users if self._may_run_together(group, workloads)]
 
     def _is_beside(self, podless: Group, workloads: Group) -> bool:
-        """Whether both may meet. Workloads without a namespace may go elsewhere than objects that name one."""
-        may_part = workloads.position.namespace == EVERYWHERE and not podless.is_unplaced
-        return not may_part and self._reach.could_reach(podless.position, None, workloads)
+        """Whether some workloads count the objects. Those without a namespace may miss objects that name one."""
+        may_miss = workloads.position.namespace == EVERYWHERE and not podless.is_unplaced
+        return not may_miss and self._reach.could_reach(podless.position, None, workloads)
 
     def _may_run_together(self, first: Group, second: Group) -> bool:
         in_other_environments = are_disjoint(first.position.environments, second.position.environments)

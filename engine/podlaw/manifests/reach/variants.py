@@ -70,9 +70,9 @@ def _join_in_order_of_priority(groups: Sequence[Group]) -> Combination:
     taken_charts: set[Path] = set()
     for group in dict.fromkeys(groups):
         charts = group.position.unit.charts
-        may_be_variant = charts & taken_charts or groups[0].is_quota  # a lone quota has no workloads to tell by
+        may_be_variant = charts & taken_charts or groups[0].is_quota  # without workloads, only names show variants
         if may_be_variant and taken_names.intersection(map(_kind_and_name, group.subjects)):
-            continue  # such as the same release with other values: even its further objects do not count
+            continue  # none of the objects of another variant count
         for items in (group.subjects, group.list_podless()):
             new = [item for item in items if _kind_and_name(item) not in taken_names]
             objects += new

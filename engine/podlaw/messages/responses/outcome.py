@@ -135,8 +135,8 @@ def unknown_to_report(pod: pb.PodOnNode, *, has_assumed_usage: bool) -> pb.Unkno
 
 def _first_unknown(pod: pb.PodOnNode, parts: tuple[str, ...]) -> pb.Unknown:
     """Return why one of these parts is unknown, or a general reason if the rules give none."""
-    general = pb.Unknown(part=parts[0], input="node", reason="does not decide it")
-    return next((unknown for unknown in pod.unknown if unknown.part in parts), general)
+    given = next((unknown for unknown in pod.unknown if unknown.part in parts), None)
+    return given or pb.Unknown(part=parts[0], input="node", reason="does not decide it")
 
 
 def cause_of(unknown: pb.Unknown) -> str:
