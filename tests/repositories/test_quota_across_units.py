@@ -6,12 +6,13 @@ import re
 import pytest
 import yaml
 
-from tests.builders import deployment, namespace, node, quota, within
-from tests.cluster.fake_cluster import fake_cluster
+from tests.builders import deployment, limit_range, namespace, node, quota, within
+from tests.cluster.fake_cluster import PLURALS, fake_cluster
 from tests.repositories.manifests import words
 from tests.repositories.quotas import NODES, autoscaler, budget, charts, daemon_set, service
 
 pytestmark = pytest.mark.usefixtures("rendered")
+SMALL_DEFAULTS = limit_range(defaultRequest={"cpu": "100m"})
 
 
 def overlay(folder, *objects):
@@ -280,6 +281,79 @@ def test_ignoring_a_workload_without_a_namespace_hides_no_shortage_of_services(r
 def test_a_quota_is_not_questioned_beside_the_workload_that_shows_its_shortage(repository):
     ran = repository(services("mail", "abc") | overlay("web", deployment()) | quota_file("2"), "-o", "json")
     assert len(json.loads(ran.out)["failures"]) == 1
+
+
+def used_quota(used):
+    return budget({"services": "2"}) | {"status": {"hard": {"services": "2"}, "used": {"services": used}}}
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        services("mail", "a"),
+        services("mail", "a") | overlay("web", deployment()),
+        services("mail", "a", where=""),
+        charts(service("a")),
+        overlay("web", within("", deployment()), within("", service("a"))),
+    ],
+    ids=["no workload", "a workload in another unit", "no namespace", "a chart", "a workload without a namespace"],
+)
+@pytest.mark.parametrize(("used", "status"), [("2", 1), ("1", 0)])
+def test_services_need_room_beside_the_usage_that_a_quota_reports(repository, files, used, status):
+    ran = repository(files | {"quota.yaml": yaml.safe_dump(used_quota(used))})
+    assert ran.status == status
+    assert ("counted as new" in words(ran)) == bool(status)
+
+
+def stored_service(name):
+    stored = service(name)
+    stored["metadata"]["uid"] = name
+    return stored
+
+
+def test_a_stored_service_is_a_part_of_the_usage_that_a_quota_reports(repository):
+    files = overlay("mail", stored_service("a")) | {"quota.yaml": yaml.safe_dump(used_quota("2"))}
+    assert repository(files).status == 0
+
+
+@pytest.fixture
+def full_cluster(tmp_path, monkeypatch):
+    """A cluster in which the Services `a` and `b` use up the quota of `shop`."""
+    monkeypatch.setitem(PLURALS, "Service", "services")
+    with fake_cluster(tmp_path, namespace(), used_quota("2"), stored_service("a"), stored_service("b")) as cluster:
+        cluster.documents["/api/v1"] = {"resources": [{"name": "services", "kind": "Service", "namespaced": True}]}
+        yield cluster
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        lambda name: services("mail", [name]) | overlay("web", deployment()),
+        lambda name: services("mail", [name]) | overlay("web", deployment()) | quota_file("2"),
+        lambda name: {"all.yaml": yaml.safe_dump_all([service(name), within("blog", deployment())])},
+        lambda name: overlay("web", service(name), deployment()) | overlay("limits/dev", SMALL_DEFAULTS),
+    ],
+    ids=["another unit", "a file with the quota", "another namespace", "a LimitRange in doubt"],
+)
+@pytest.mark.parametrize(("name", "status"), [("a", 0), ("new", 1)])
+def test_why_needs_room_for_a_service_only_if_it_is_new(repository, full_cluster, files, name, status):
+    assert repository(files(name), "--kubeconfig", str(full_cluster.kubeconfig), command="why").status == status
+
+
+@pytest.mark.parametrize(
+    ("files", "resource"),
+    [(services("mail", "a"), "resourcequotas"), (overlay("limits", SMALL_DEFAULTS), "deployments")],
+    ids=["the quotas of a Service", "the workloads under a new LimitRange"],
+)
+@pytest.mark.parametrize(("forbidden", "status"), [("shop", 1), ("other", 0)])
+def test_why_says_what_it_cannot_read_for_a_unit(repository, full_cluster, files, resource, forbidden, status):  # noqa: PLR0913, PLR0917
+    full_cluster.forbidden = (f"/{forbidden}/{resource}",)
+    full_cluster.apply(deployment())
+    files = files | overlay("blog", within("blog", deployment()))
+    ran = repository(files, "--kubeconfig", str(full_cluster.kubeconfig), command="why")
+    assert ran.status == 0
+    assert ("not checked" in words(ran)) == bool(status)
+    assert repository({}, "--kubeconfig", str(full_cluster.kubeconfig), "--strict", command="why").status == status
 
 
 def generated_quota(ran):

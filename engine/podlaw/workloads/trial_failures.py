@@ -8,9 +8,11 @@ from collections.abc import Hashable, Iterable, Sequence
 
 from podlaw.analysis.orders import RANDOM_ORDER
 from podlaw.manifests.json_path import fields_at
+from podlaw.manifests.units.state import OBJECT_INPUTS
 from podlaw.manifests.units.subjects import Subject, reset_usage
 from podlaw.messages.responses.findings import labelled
 from podlaw.messages.responses.outcome import CAUSE
+from podlaw.workloads.double_counting import AS_NEW
 from podlaw.workloads.trials import Trials
 
 
@@ -39,7 +41,7 @@ class FailureFinder:
         """Return how the quotas lack room for all objects together."""
         emptied = list(map(reset_usage, constraints))  # the usage that a quota reports may include these objects
         namespace_in_use = self._trials.find_namespace_in_use(constraints)
-        key = tuple(map(_key_of_demand, objects)), key_of_constraints(emptied), namespace_in_use
+        key = tuple(map(_key_of_demand, objects)), key_of_constraints(constraints), namespace_in_use
         if key in self._passed_together:
             return None
 
@@ -52,10 +54,15 @@ class FailureFinder:
             if not answer.refused and not answer.why_not_checked:
                 self._passed_alone.add(_key_of_admission(answer.subject, emptied))
 
-        shortage = trial.add_up(answers).describe_shortage()
-        if shortage is None:
-            self._passed_together.add(key)
-        return shortage
+        if shortage := trial.add_up(answers).describe_shortage():
+            return shortage
+        # A Service needs room beside the usage in a file, as one Pod does. In a cluster, it may be known to exist.
+        if in_use := [quota for quota in constraints if quota.source and read_usage(quota)]:
+            podless = (item for item in objects if item.kind not in OBJECT_INPUTS)
+            if shortage := self._trials.prepare(namespace, podless, in_use).add_up([]).describe_shortage():
+                return AS_NEW + shortage
+        self._passed_together.add(key)
+        return None
 
 
 def read_usage(constraint: Subject) -> dict[str, object]:

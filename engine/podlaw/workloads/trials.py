@@ -55,10 +55,8 @@ class Trials:
 
     def find_namespace_in_use(self, constraints: Iterable[Subject]) -> str | None:
         """Return the namespace of a quota, if the unit has running Pods that use a part of that quota."""
-        for constraint in constraints:
-            if constraint.kind == QUOTA and self.unit.state.used_by_replacements.get(constraint.namespace):
-                return constraint.namespace
-        return None
+        with_quota = (constraint.namespace for constraint in constraints if constraint.kind == QUOTA)
+        return next(filter(self.unit.state.used_by_replacements.get, with_quota), None)
 
 
 class Trial(NamedTuple):
