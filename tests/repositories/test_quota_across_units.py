@@ -6,7 +6,7 @@ import re
 import pytest
 import yaml
 
-from tests.builders import deployment, limit_range, namespace, node, quota, within
+from tests.builders import deployment, limit_range, manifest, namespace, node, quota, within
 from tests.cluster.fake_cluster import PLURALS, fake_cluster
 from tests.repositories.manifests import words
 from tests.repositories.quotas import NODES, autoscaler, budget, charts, daemon_set, service
@@ -302,7 +302,8 @@ def used_quota(used):
 def test_services_need_room_beside_the_usage_that_a_quota_reports(repository, files, used, status):
     ran = repository(files | {"quota.yaml": yaml.safe_dump(used_quota(used))})
     assert ran.status == status
-    assert ("counted as new" in words(ran)) == bool(status)
+    assert ("remove the status of the quota" in words(ran)) == bool(status)
+    assert repository(quota_file("2")).status == 0
 
 
 def stored_service(name):
@@ -314,6 +315,13 @@ def stored_service(name):
 def test_a_stored_service_is_a_part_of_the_usage_that_a_quota_reports(repository):
     files = overlay("mail", stored_service("a")) | {"quota.yaml": yaml.safe_dump(used_quota("2"))}
     assert repository(files).status == 0
+
+
+def test_a_stored_service_does_not_vouch_for_its_namesake(repository):
+    files = overlay("web", within("blog", deployment()), deployment())
+    files |= overlay("mail", within("blog", stored_service("a")), service("a"))
+    quotas = yaml.safe_dump_all([within("blog", used_quota("2")), used_quota("2")])
+    assert repository(files | {"quota.yaml": quotas}).status == 1
 
 
 @pytest.fixture
@@ -330,14 +338,44 @@ def full_cluster(tmp_path, monkeypatch):
     [
         lambda name: services("mail", [name]) | overlay("web", deployment()),
         lambda name: services("mail", [name]) | overlay("web", deployment()) | quota_file("2"),
+        lambda name: services("mail", [name]) | overlay("web", deployment()) | {"q.yaml": yaml.dump(used_quota("2"))},
         lambda name: {"all.yaml": yaml.safe_dump_all([service(name), within("blog", deployment())])},
         lambda name: overlay("web", service(name), deployment()) | overlay("limits/dev", SMALL_DEFAULTS),
     ],
-    ids=["another unit", "a file with the quota", "another namespace", "a LimitRange in doubt"],
+    ids=[
+        "another unit",
+        "a file with the quota",
+        "an export of the quota",
+        "another namespace",
+        "a LimitRange in doubt",
+    ],
 )
 @pytest.mark.parametrize(("name", "status"), [("a", 0), ("new", 1)])
 def test_why_needs_room_for_a_service_only_if_it_is_new(repository, full_cluster, files, name, status):
     assert repository(files(name), "--kubeconfig", str(full_cluster.kubeconfig), command="why").status == status
+
+
+@pytest.mark.parametrize(("hard", "status"), [("3", 1), ("4", 0)])
+def test_why_counts_new_services_against_the_quota_that_the_files_raise(repository, full_cluster, hard, status):
+    files = services("mail", "cd") | overlay("web", deployment()) | quota_file(hard)
+    assert repository(files, "--kubeconfig", str(full_cluster.kubeconfig), command="why").status == status
+
+
+@pytest.mark.parametrize(
+    "other",
+    [
+        {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": {"name": "reader"}},
+        manifest("ConfigMap", "settings"),
+    ],
+    ids=["no access to a namespace that is not needed", "an exceeded quota for another kind"],
+)
+def test_why_says_nothing_about_quotas_that_count_no_object(repository, full_cluster, other):
+    full_cluster.apply(used_quota("3"))
+    full_cluster.forbidden = ("/default/resourcequotas",)
+    roles = {"name": "clusterroles", "kind": "ClusterRole", "namespaced": False}
+    full_cluster.documents["/apis/rbac.authorization.k8s.io/v1"] = {"resources": [roles]}
+    files = {"all.yaml": yaml.safe_dump_all([other, within("blog", deployment())])}
+    assert repository(files, "--kubeconfig", str(full_cluster.kubeconfig), "--strict", command="why").status == 0
 
 
 @pytest.mark.parametrize(

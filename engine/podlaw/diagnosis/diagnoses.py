@@ -174,10 +174,8 @@ def _find_retry(observation: Observation) -> Retry | None:
 
 def _advise_on_update(observation: Observation) -> list[str]:
     unready_pods = [pod for pod in observation.pods if not condition(pod, "Ready")]
-    advice = set()
-    for symptom in observation.symptoms:
-        if symptom.is_failure and symptom.value in unready_pods:
-            advice.add(update_advice(observation.value, symptom.value, symptom.topic.value))
+    failures = (symptom for symptom in observation.symptoms if symptom.is_failure and symptom.value in unready_pods)
+    advice = {update_advice(observation.value, symptom.value, symptom.topic.value) for symptom in failures}
     return sorted(advice - {""})
 
 

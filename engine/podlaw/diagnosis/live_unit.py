@@ -106,8 +106,7 @@ def _find_old_revision(item: Subject, observation: Observation | None) -> Previo
         return None
 
     old_workload = changed(workload, ("spec", "template"), revisions[0]["spec"]["template"])
-    old_subjects = list(subjects_of(replace(item, value=old_workload)))
-    return Previous(old_workload, old_subjects)
+    return Previous(old_workload, subjects=list(subjects_of(replace(item, value=old_workload))))
 
 
 def _mark_existing(subject: Subject, live: LiveObject) -> Subject:

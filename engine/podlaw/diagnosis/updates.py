@@ -92,15 +92,10 @@ def _read_stored(manifest: Subject, inventory: Inventory, state: ClusterState, *
     if not has_subjects and not counted_resources:
         return None
     resource = inventory.resource_of(text_at(manifest.value, "apiVersion"), manifest.kind)
-    if resource is None:
+    if resource is None or not (has_subjects or resource.plural in counted_resources):
         return None
 
-    if has_subjects:
-        listing = inventory.listing(resource, manifest.namespace)
-    elif resource.plural in counted_resources:
-        listing = inventory.listing(resource, manifest.namespace, f"metadata.name={manifest.name}")
-    else:
-        return None
+    listing = inventory.listing(resource, manifest.namespace, "" if has_subjects else f"metadata.name={manifest.name}")
     if listing.error:
         raise UnreadableError(listing.error)
 
@@ -110,11 +105,8 @@ def _read_stored(manifest: Subject, inventory: Inventory, state: ClusterState, *
 
 def _resources_in_quotas(state: ClusterState, namespace: str) -> set[str]:
     """Return what the quotas of a namespace limit, such as "jobs" for ``count/jobs.batch``."""
-    resources: set[str] = set()
-    for quota in state.constraints_in(namespace, QUOTA):
-        hard = fields_at(quota.value, "spec", "hard")
-        resources.update(key.removeprefix("count/").partition(".")[0] for key in hard)
-    return resources
+    keys = (key for quota in state.constraints_in(namespace, QUOTA) for key in fields_at(quota.value, "spec", "hard"))
+    return {key.removeprefix("count/").partition(".")[0] for key in keys}
 
 
 def _is_incomplete(subject: Subject) -> bool:

@@ -78,4 +78,5 @@ def _admits_all(trial: Trial) -> bool:
     if not trial.documents.state.quotas:
         return True
     total = trial.add_up(answers)
-    return not total.adds_doubt() and total.describe_shortage() is None
+    adds_doubt = any(alone.reason != together.reason for alone, together in zip(answers, total.together, strict=True))
+    return not adds_doubt and total.describe_shortage() is None

@@ -7,12 +7,11 @@ them passes in all. Failures are not remembered, because their reasons name the 
 from collections.abc import Hashable, Iterable, Sequence
 
 from podlaw.analysis.orders import RANDOM_ORDER
-from podlaw.manifests.json_path import fields_at
+from podlaw.manifests.json_path import fields_at, text_at
 from podlaw.manifests.units.state import OBJECT_INPUTS
 from podlaw.manifests.units.subjects import Subject, reset_usage
 from podlaw.messages.responses.findings import labelled
 from podlaw.messages.responses.outcome import CAUSE
-from podlaw.workloads.double_counting import AS_NEW
 from podlaw.workloads.trials import Trials
 
 
@@ -56,11 +55,11 @@ class FailureFinder:
 
         if shortage := trial.add_up(answers).describe_shortage():
             return shortage
-        # A Service needs room beside the usage in a file, as one Pod does. In a cluster, it may be known to exist.
+        # A new Service must also fit beside the reported usage. A quota from a cluster has counted it already.
         if in_use := [quota for quota in constraints if quota.source and read_usage(quota)]:
             podless = (item for item in objects if item.kind not in OBJECT_INPUTS)
             if shortage := self._trials.prepare(namespace, podless, in_use).add_up([]).describe_shortage():
-                return AS_NEW + shortage
+                return f"{shortage}. But if it is deployed already, remove the status of the quota instead"
         self._passed_together.add(key)
         return None
 
@@ -83,4 +82,5 @@ def _key_of_demand(subject: Subject) -> Hashable:
     """Return all that decides how much quota an object needs. An autoscaler finds its workload by kind and name."""
     kind, _namespace, name = subject.object_key
     replicas = (subject.owner.wanted, subject.owner.missing) if subject.owner else None
-    return kind, name, str(subject.value.get("spec")), replicas, subject.may_exist
+    has_uid = bool(text_at(subject.value, "metadata", "uid"))
+    return kind, name, str(subject.value.get("spec")), replicas, subject.may_exist, has_uid

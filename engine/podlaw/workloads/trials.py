@@ -100,7 +100,3 @@ class Total(NamedTuple):
                 if refusal.name == EXCEEDED_QUOTA:  # their other faults are reported already
                     return f"for {answer.subject.kind} {answer.subject.name} beside it, {refusal.summary}"
         return None
-
-    def adds_doubt(self) -> bool:
-        """Whether an object is "not checked" for another reason together than alone."""
-        return any(alone.reason != together.reason for alone, together in zip(self.alone, self.together, strict=True))
