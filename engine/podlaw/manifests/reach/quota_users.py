@@ -3,6 +3,9 @@
 Suppose that the charts ``web`` and ``api`` may both go to the namespace ``shop``, which has a quota, and that a plain
 file holds an autoscaler for ``web``. Then ``api`` is a *neighbor* of ``web``, and the autoscaler is a *podless* user.
 podlaw evaluates each *unit*, such as a chart, by itself, and so has not counted the autoscaler. That is a *stray*.
+
+Objects come in groups. The namespace of a group's position is ``EVERYWHERE`` if nothing names one, whereas the group's
+own ``namespace`` is where podlaw has evaluated it, which may be a guess.
 """
 
 from collections.abc import Iterable, Iterator
@@ -52,19 +55,18 @@ class QuotaUsers:
             yield Strays(unplaced, counted + placed + unplaced, neighbors)
 
     def list_lone_quotas(self, quota: Constraint) -> Iterator[Group]:
-        """Yield a group for a quota in each namespace where it has a stray that no workload counts."""
+        """Yield an empty group with a quota, for each namespace where no workload would notice its strays."""
         subject, named = quota.subject, quota.position.namespace
         as_read = quota.position.unit.state.constraints_in(subject.namespace, QUOTA)
         if not self._reach.is_candidate(quota, Group(quota.position, subject.namespace, as_read)):
             return  # the user has replaced it
-        possible_namespaces = list(self._podless_by_namespace) if named == EVERYWHERE else [named]
-        for namespace in possible_namespaces:
+        for namespace in list(self._podless_by_namespace) if named == EVERYWHERE else [named]:
             position = quota.position._replace(namespace=namespace)
-            lone = Group(position, subject.namespace, [subject], places={subject.place}, is_quota=True)
-            strays = _select_strays(self.list_podless(lone, quota), lone, neighbors=[])
-            workloads = self.list_possible_neighbors(lone, quota) if strays else []
-            if not all(any(self._is_beside(stray, group) for group in workloads) for stray in strays):
-                yield lone
+            stand_in = Group(position, subject.namespace, applied=[subject], places={subject.place}, is_quota=True)
+            strays = _select_strays(self.list_podless(stand_in, quota), stand_in, neighbors=[])
+            neighbors = self.list_possible_neighbors(stand_in, quota) if strays else []
+            if any(self._is_overlooked(stray, neighbors) for stray in strays):
+                yield stand_in
 
     def list_podless(self, workloads: Group, constraint: Constraint) -> list[Group]:
         """Return the podless objects that could be deployed with some workloads, and could get a constraint."""
@@ -87,18 +89,15 @@ class QuotaUsers:
         """Return the certain neighbors, and the workloads that the constraint might apply to."""
         in_namespace = self._reach.workloads.get(_find_meeting_place(workloads, constraint), ())
         without_namespace = self._reach.workloads.get(EVERYWHERE, ())
-
-        def could_get_it(group: Group) -> bool:
-            return constraint in self._reach.candidates(group)
-
-        users = [one for one in in_namespace if _is_certain_user(one, workloads, constraint) or could_get_it(one)]
-        users += filter(could_get_it, without_namespace)
+        could_get_it = {one for one in (*in_namespace, *without_namespace) if constraint in self._reach.candidates(one)}
+        users = [one for one in in_namespace if one in could_get_it or _is_certain_user(one, workloads, constraint)]
+        users += (one for one in without_namespace if one in could_get_it)
         return [group for group in users if self._may_run_together(group, workloads)]
 
-    def _is_beside(self, podless: Group, workloads: Group) -> bool:
-        """Whether some workloads count the objects. Those without a namespace may miss objects that name one."""
-        may_miss = workloads.position.namespace == EVERYWHERE and not podless.is_unplaced
-        return not may_miss and self._reach.could_reach(podless.position, None, workloads)
+    def _is_overlooked(self, stray: Group, neighbors: Iterable[Group]) -> bool:
+        """Whether no neighbor is tried with a stray. One without a namespace may miss a stray that names one."""
+        reliable = (group for group in neighbors if stray.is_unplaced or group.position.namespace != EVERYWHERE)
+        return not any(self._reach.could_reach(stray.position, None, group) for group in reliable)
 
     def _may_run_together(self, first: Group, second: Group) -> bool:
         in_other_environments = are_disjoint(first.position.environments, second.position.environments)
@@ -109,7 +108,7 @@ def _select_strays(podless: Iterable[Group], workloads: Group, neighbors: list[G
     """Return the groups that were evaluated in another unit or namespace than some workloads, and use their quota."""
     all_workloads = (subject for group in (workloads, *neighbors) for subject in group.subjects)
     demand = QuotaDemand(all_workloads, workloads.applied)
-    evaluated_in = workloads.position.unit, workloads.namespace  # unlike `position.namespace`, this may be a guess
+    evaluated_in = workloads.position.unit, workloads.namespace
     elsewhere = (group for group in podless if (group.position.unit, group.namespace) != evaluated_in)
     return [group for group in elsewhere if any(map(demand.takes_quota, group.subjects))]
 
