@@ -361,6 +361,20 @@ def test_why_counts_new_services_against_the_quota_that_the_files_raise(reposito
     assert repository(files, "--kubeconfig", str(full_cluster.kubeconfig), command="why").status == status
 
 
+@pytest.mark.parametrize(("folder", "status"), [("dev", 1), ("prod", 0)])
+def test_why_lets_no_other_environment_raise_a_quota(repository, full_cluster, folder, status):
+    files = services("mail/prod", "c") | overlay("blog", within("blog", deployment()))
+    files |= quota_file("3", path=f"limits/{folder}/quota.yaml")
+    assert repository(files, "--kubeconfig", str(full_cluster.kubeconfig), command="why").status == status
+
+
+@pytest.mark.parametrize(("used", "status"), [("2", 1), ("1", 0)])
+def test_why_tries_a_pod_beside_the_usage_of_a_quota_in_doubt(repository, full_cluster, used, status):
+    files = overlay("web", deployment()) | overlay("limits/dev", quota({"pods": "2"}, used={"pods": used}))
+    files |= overlay("limits/prod", quota({"pods": "9"}))
+    assert repository(files, "--kubeconfig", str(full_cluster.kubeconfig), command="why").status == status
+
+
 @pytest.mark.parametrize(
     "other",
     [
@@ -371,9 +385,7 @@ def test_why_counts_new_services_against_the_quota_that_the_files_raise(reposito
 )
 def test_why_says_nothing_about_quotas_that_count_no_object(repository, full_cluster, other):
     full_cluster.apply(used_quota("3"))
-    full_cluster.forbidden = ("/default/resourcequotas",)
-    roles = {"name": "clusterroles", "kind": "ClusterRole", "namespaced": False}
-    full_cluster.documents["/apis/rbac.authorization.k8s.io/v1"] = {"resources": [roles]}
+    full_cluster.forbidden = ("/default/resourcequotas", "/apis/rbac.authorization.k8s.io/v1")
     files = {"all.yaml": yaml.safe_dump_all([other, within("blog", deployment())])}
     assert repository(files, "--kubeconfig", str(full_cluster.kubeconfig), "--strict", command="why").status == 0
 

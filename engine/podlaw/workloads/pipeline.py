@@ -94,7 +94,7 @@ def answers(  # noqa: PLR0913 - the options are named
     singles = observe(single_answers(tools.applied, wanted, ask, later, node))
     together = evaluate_together(singles, tools.applied, report)
     compared = count_once(tools.compare(together, evaluate_again), tools.applied)
-    results = with_constraint_trials(compared, tools.applied, client)
+    results = with_constraint_trials(compared, tools.applied, client, knows_cluster=knows_cluster)
     reported = with_statuses(results, counted, ask, explains_deaths=not knows_cluster)
 
     def has_other_limits(namespace: str) -> bool:

@@ -55,10 +55,10 @@ class FailureFinder:
 
         if shortage := trial.add_up(answers).describe_shortage():
             return shortage
-        # A new Service must also fit beside the reported usage. A quota from a cluster has counted it already.
-        if in_use := [quota for quota in constraints if quota.source and read_usage(quota)]:
+        # A Service in a file counts as new, on top of the usage in a file. Only a cluster could show that it exists.
+        if not self._trials.knows_cluster and (used := [one for one in constraints if one.source and read_usage(one)]):
             podless = (item for item in objects if item.kind not in OBJECT_INPUTS)
-            if shortage := self._trials.prepare(namespace, podless, in_use).add_up([]).describe_shortage():
+            if shortage := self._trials.prepare(namespace, podless, used).add_up([]).describe_shortage():
                 return f"{shortage}. But if it is deployed already, remove the status of the quota instead"
         self._passed_together.add(key)
         return None

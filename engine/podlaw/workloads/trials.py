@@ -24,9 +24,10 @@ from podlaw.workloads.single_objects import single_answers
 class Trials:
     """Prepares the trials of one unit, such as a chart, for one version of Kubernetes."""
 
-    def __init__(self, unit: Documents, kubernetes: str, ask: Ask) -> None:
+    def __init__(self, unit: Documents, kubernetes: str, ask: Ask, *, knows_cluster: bool = False) -> None:
         self.unit = unit
         self.kubernetes = kubernetes
+        self.knows_cluster = knows_cluster
         self._ask = ask
         self._nodes = unit.state.list_nodes()
 
