@@ -368,6 +368,30 @@ def test_why_lets_no_other_environment_raise_a_quota(repository, full_cluster, f
     assert repository(files, "--kubeconfig", str(full_cluster.kubeconfig), command="why").status == status
 
 
+@pytest.mark.parametrize(("dev", "prod", "status"), [("small", "large", 0), ("large", "small", 1)])
+def test_why_gives_a_service_the_quota_that_its_environment_includes(repository, full_cluster, dev, prod, status):
+    files = services("mail/prod", "c") | overlay("blog", within("blog", deployment()))
+    files |= overlay("small", budget({"services": "2"})) | overlay("large", budget({"services": "3"}))
+    files["limits/dev/kustomization.yaml"] = f"resources: [../../{dev}]"
+    files["limits/prod/kustomization.yaml"] = f"resources: [../../{prod}]"
+    assert repository(files, "--kubeconfig", str(full_cluster.kubeconfig), command="why").status == status
+
+
+def test_why_keeps_the_stored_quota_if_the_files_have_several_versions(repository, full_cluster):
+    files = services("mail", "c") | overlay("blog", within("blog", deployment()))
+    files |= overlay("limits/eu", budget({"services": "3"})) | overlay("limits/us", budget({"services": "2"}))
+    assert repository(files, "--kubeconfig", str(full_cluster.kubeconfig), command="why").status == 1
+
+
+@pytest.mark.parametrize(
+    "files", [services("mail", "c"), {"mail/prod/c.yaml": yaml.safe_dump(service("c"))}], ids=["an overlay", "a file"]
+)
+@pytest.mark.parametrize(("hard", "status"), [("2", 1), ("3", 0)])
+def test_why_raises_the_quota_for_a_unit_that_names_no_environment(repository, full_cluster, files, hard, status):
+    files = files | overlay("blog", within("blog", deployment())) | overlay("limits/prod", budget({"services": hard}))
+    assert repository(files, "--kubeconfig", str(full_cluster.kubeconfig), command="why").status == status
+
+
 @pytest.mark.parametrize(("used", "status"), [("2", 1), ("1", 0)])
 def test_why_tries_a_pod_beside_the_usage_of_a_quota_in_doubt(repository, full_cluster, used, status):
     files = overlay("web", deployment()) | overlay("limits/dev", quota({"pods": "2"}, used={"pods": used}))

@@ -81,11 +81,8 @@ class FollowUps(NamedTuple):
 
     def _classify_uses(self, path: Path) -> set[TextUse]:
         input_name, *steps = path
-        uses: set[TextUse] = set()
-        for forwarded in self.inputs:
-            if forwarded.name == input_name:
-                uses.update(forwarded.usage.classify_uses((forwarded.forwarded_as, *steps)))
-        return uses
+        forwarded = (one for one in self.inputs if one.name == input_name)
+        return {use for one in forwarded for use in one.usage.classify_uses((one.forwarded_as, *steps))}
 
 
 NO_FOLLOW_UPS: Final = FollowUps()

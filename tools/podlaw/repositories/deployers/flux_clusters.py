@@ -103,10 +103,8 @@ class FluxClusters:
 
     def _find_kustomizations(self, cluster: str) -> dict[ObjectKey, list[Link]]:
         """Return the Flux Kustomizations of a cluster by name; nothing if it may not get all its targets."""
-        links: list[Link] = []
-        for source, clusters in self._clusters_by_source.items():
-            if cluster in clusters:
-                links += self._links[source]
+        sources = (source for source, clusters in self._clusters_by_source.items() if cluster in clusters)
+        links = [link for source in sources for link in self._links[source]]
         if any(link.is_guess and link.paths for link in links):
             return {}
 

@@ -49,10 +49,8 @@ class PossibleFolders:
             combinations = islice(product(*map(self._list_parameters, parts)), _MAX_COMBINATIONS)
             return [dict(ChainMap(*combination)) for combination in combinations]
 
-        known = []
-        for entry in items_at(generator, "git", "files"):
-            if not at(entry, ("exclude",)):
-                known += [path_parameters(path) for path in self._find_holders(text_at(entry, "path"))]
+        included = (entry for entry in items_at(generator, "git", "files") if not at(entry, ("exclude",)))
+        known = [path_parameters(path) for entry in included for path in self._find_holders(text_at(entry, "path"))]
 
         is_go_template = at(self._spec, ("goTemplate",)) is True
         elements = run_generator(generator, lambda _url, _ref, path: self._match(path), is_go_template=is_go_template)
