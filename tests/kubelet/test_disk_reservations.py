@@ -79,10 +79,12 @@ class TestReserving:
             assert denied["status"] == "False"
             assert "90Mi" in denied["message"]
             start_writer(filled, "small", 30)
+            assert "nodeName" not in filled.pods()["replica-1"]["spec"]
 
+            # Right after a quick write, the summary can show it for the Pod, but not yet for the disk.
+            filled.cluster.call("DELETE", "/api/v1/namespaces/default/pods/replica-1")
             let_writers_finish(filled)
             after_a_check(filled, {"cache": 100, "replica-0": 100, "small": 30})
-            assert "nodeName" not in filled.pods()["replica-1"]["spec"]
             assert filled.conditions() == {"Ready"}
             assert filled.summary()["node"]["fs"]["availableBytes"] > in_bytes(THRESHOLDS[DISK])
 

@@ -154,11 +154,12 @@ class TestFullDisk:
         steps = "fallocate -l 570M /f; sleep 30; while :; do fallocate -l 20M $(mktemp); sleep 15 & wait $!; done"
         # The pause keeps the replacement from the old template off the disk until the patch has removed it.
         filler = deployment(pod("filler", program(run=f"sleep 20; {steps}")))
-        (neighbour,) = start(guest, NEIGHBOUR)
         guest.cluster.apply(filler)
         advice = follow(guest, filler, "disk-pressure")
         assert advice["role"] == "culprit"
         name = successor(guest, filler, advice)
+        # It starts only now: the kubelet goes on evicting until its statistics show that the uncapped Pod is gone.
+        (neighbour,) = start(guest, NEIGHBOUR)
         guest.wait("its cap has stopped it", lambda: has_died(guest.pods()[name]))
         assert_stays_capped(guest, name, "storage-budget")
         assert_alive(guest, neighbour)
