@@ -2,6 +2,16 @@
 
 The node is short of memory from the start, but its grace period is 30 seconds, so only the second cycle evicts a Pod.
 Start `podlaw serve`, and run this file with podlaw's Python. Its argument is the server's address.
+
+Ask once for each cycle, with the time since the first cycle in `node.at`. podlaw stores nothing between calls, so copy
+the conclusions `history`, `conditionsSeen` and `observationsSeen` into `node.memories` of the next request. Remove an
+evicted Pod from `node.pods`. On the command line, `podlaw node simulate --steps FILE` runs the same cycles.
+
+The conclusion `evictions` covers only node pressure. Pods that exceed their own storage limits are in
+`localStorageMessage`.
+
+Without a `kubelet_config`, or with one that lacks `evictionHard` or `evictionPressureTransitionPeriod`, podlaw uses the
+kubelet's defaults, and lists them in the conclusion `filledIn`. For no hard thresholds, send `evictionHard: {}`.
 """
 
 import json
