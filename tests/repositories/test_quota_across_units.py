@@ -377,6 +377,14 @@ def test_why_gives_a_service_the_quota_that_its_environment_includes(repository,
     assert repository(files, "--kubeconfig", str(full_cluster.kubeconfig), command="why").status == status
 
 
+@pytest.mark.parametrize(("name", "status"), [("b", 0), ("new", 1)])
+def test_why_does_not_give_all_plain_services_the_quota_of_the_first(repository, full_cluster, name, status):
+    files = {"dev/a.yaml": yaml.safe_dump(service("a")), "prod/b.yaml": yaml.safe_dump(service(name))}
+    files |= overlay("limits/dev", budget({"services": "9"})) | overlay("limits/prod", budget({"services": "2"}))
+    files |= overlay("blog", within("blog", deployment()))
+    assert repository(files, "--kubeconfig", str(full_cluster.kubeconfig), command="why").status == status
+
+
 def test_why_keeps_the_stored_quota_if_the_files_have_several_versions(repository, full_cluster):
     files = services("mail", "c") | overlay("blog", within("blog", deployment()))
     files |= overlay("limits/eu", budget({"services": "3"})) | overlay("limits/us", budget({"services": "2"}))
